@@ -289,11 +289,11 @@ public final class Commands {
 
   private List<Command> catalog() {
     return List.of(
-        new CreateCommand(data, node.levels(), collectionLinks, acknowledgement),
+        new CreateCommand(data, node.levels(), collectionLinks, node.clock(), acknowledgement),
         new DropCommand(data, slow, acknowledgement),
         new DropDatabaseCommand(data, slow, acknowledgement),
         new RenameCollectionCommand(data, slow, acknowledgement),
-        new CollModCommand(data, node.levels(), collectionLinks, acknowledgement),
+        new CollModCommand(data, node.levels(), collectionLinks, node.clock(), acknowledgement),
         new ConvertToCappedCommand(data, acknowledgement),
         new CloneCollectionAsCappedCommand(writeServices(), node.requestHooks().flow()),
         new CreateIndexesCommand(data, node.levels(), node.log(), node.clock(), acknowledgement),

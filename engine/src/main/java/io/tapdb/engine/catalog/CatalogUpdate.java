@@ -112,7 +112,7 @@ public final class CatalogUpdate {
     List<IndexEntry> indexes = new ArrayList<>();
     indexes.add(
         IndexEntry.of(series.orderSpec(collation), Tables.id(even + 1, Tables.SERIES), false));
-    if (series.metaField() != null) {
+    if (series.hasDefaultIndex()) {
       indexes.add(
           IndexEntry.of(series.defaultIndex(), Tables.id(even + 2, Tables.RANGE), false)
               .asAliasIf(collation.isMissing()));

@@ -39,6 +39,14 @@ public record TimeSeries(String timeField, String metaField, long maxSpanSeconds
     return spec(ORDER_NAME, collation).put("hidden", true).build();
   }
 
+  /** Whether it has a meta field, and an index can name both fields. */
+  public boolean hasDefaultIndex() {
+    return metaField != null
+        && !metaField.isEmpty()
+        && !timeField.isEmpty()
+        && !timeField.startsWith("$");
+  }
+
   /**
    * The index that is created with a collection that has a meta field. As in MongoDB, whose dumps
    * create it again, it does not take the collection's collation.

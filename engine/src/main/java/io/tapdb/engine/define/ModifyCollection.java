@@ -142,7 +142,11 @@ public final class ModifyCollection implements WriteTask<Doc> {
     return CreateView.define(readView, "collMod", namespace, options);
   }
 
+  /** As in MongoDB, a time series collection ignores the limit. */
   private static Value capped(CollectionEntry collection, Value limit) {
+    if (collection.isTimeSeries()) {
+      return Value.MISSING;
+    }
     if (!collection.isCapped()) {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "Collection must be capped to change its size");

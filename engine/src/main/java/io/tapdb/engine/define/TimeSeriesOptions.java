@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.bucket.BucketLayout;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -13,6 +14,7 @@ import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.TimeSeries;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** Validates the option {@code timeseries} of {@code create}, {@code collMod} and {@code $out}. */
 public final class TimeSeriesOptions {
@@ -23,6 +25,7 @@ public final class TimeSeriesOptions {
 
   private static final String TIME_FIELD = "timeField";
   private static final String META_FIELD = "metaField";
+  private static final Set<String> SPECIAL_NAMES = Set.of("$**", "$ROOT", "$CURRENT");
   private static final Set<String> CHANGEABLE =
       Set.of(Bucketing.GRANULARITY, Bucketing.ROUNDING, Bucketing.SPAN);
   private static final Set<String> FIELDS =
@@ -92,6 +95,23 @@ public final class TimeSeriesOptions {
     if (options.has(OPTION) && options.has(CollectionEntry.EXPIRY) && namespace.isLocal()) {
       throw invalid("a time series collection in local cannot expire: " + namespace);
     }
+    if (options.has(OPTION)) {
+      // a dump reads it under this longer name
+      var unused = Namespace.parse(namespace.buckets().toString());
+    }
+  }
+
+  /**
+   * Refuses an expiry that reaches back before 1970, with which MongoDB would not restore a dump.
+   */
+  public static void checkExpiry(Doc options, long nowMillis) {
+    Value seconds = options.get(CollectionEntry.EXPIRY);
+    if (seconds.isNumber()
+        && Numbers.toLong(seconds) > TimeUnit.MILLISECONDS.toSeconds(nowMillis)) {
+      throw invalid(
+          "'expireAfterSeconds' of a time series collection cannot reach back before 1970: "
+              + seconds);
+    }
   }
 
   /** Whether the options of two collections store measurements alike, or are both ordinary. */
@@ -137,10 +157,16 @@ public final class TimeSeriesOptions {
     if (name.contains(".")) {
       throw invalid("'" + option + "' must be a top-level field, without a '.': " + given);
     }
-    if (name.isEmpty() || name.startsWith("$") || name.contains("\0")) {
+    // these would read as a wildcard in the stored order, or as a variable in a pipeline
+    boolean isOperator =
+        option.equals(META_FIELD) ? name.startsWith("$") : SPECIAL_NAMES.contains(name);
+    if (isOperator || name.contains("\0")) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
-          "'" + option + "' cannot be empty, begin with '$' or contain a null byte: " + given);
+          "'"
+              + option
+              + "' cannot contain a null byte, or read as a wildcard or variable:  "
+              + given);
     }
   }
 

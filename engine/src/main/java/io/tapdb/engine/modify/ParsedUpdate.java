@@ -113,10 +113,27 @@ final class ParsedUpdate {
         Filters.equalities(query.filter()).stream()
             .map(leaf -> new Upsert.Equality(leaf.path().text(), leaf.equality()))
             .toList();
-    Doc made = Upsert.document(equalities, update, () -> freshId, context.updating());
+    Doc made =
+        withSortedMeta(
+            view, Upsert.document(equalities, update, () -> freshId, context.updating()));
     new InsertTarget(statement.target().namespace(), newCollection, view, plan, context)
         .insert(made);
     return made;
+  }
+
+  /** Refuses a measurement that the same upsert would never find, and so add each time. */
+  private Doc withSortedMeta(ReadView view, Doc made) {
+    CollectionEntry collection = view.catalog().find(statement.target().namespace());
+    Doc sorted = collection == null ? made : SortedMeta.of(collection, made, context.operation());
+    if (sorted != made && query.filter().matches(made) && !query.filter().matches(sorted)) {
+      throw new TapdbException(
+          ErrorCode.BAD_VALUE,
+          "the fields of '"
+              + collection.timeSeries().metaField()
+              + "' are stored sorted by name, so the filter of an upsert must have them in that"
+              + " order, or as dotted paths");
+    }
+    return sorted;
   }
 
   static Value idOf(Doc document) {

@@ -169,9 +169,15 @@ final class RowMerger {
   private void narrow(Doc row, DocWriter filter) {
     for (String name :
         Arrays.asList(series.timeSeries().metaField(), series.timeSeries().timeField())) {
-      if (name != null && row.has(name)) {
-        filter.open(name).put("$eq", row.get(name)).close();
+      if (name == null || !row.has(name)) {
+        continue;
       }
+      if (name.startsWith("$")) {
+        throw new TapdbException(
+            ErrorCode.BAD_VALUE,
+            "$merge needs an index on {_id: 1}, since no filter can name '" + name + "'");
+      }
+      filter.open(name).put("$eq", row.get(name)).close();
     }
   }
 

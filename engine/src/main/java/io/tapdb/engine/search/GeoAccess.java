@@ -2,6 +2,7 @@
 package io.tapdb.engine.search;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -58,7 +59,7 @@ public final class GeoAccess implements SpecialAccess {
             .max(
                 Comparator.comparing(NearScan::canSeek)
                     .thenComparingLong(scan -> scan.bounds().boundedFields()))
-            .orElseThrow(() -> noIndex("GEONEAR field=" + path + " "));
+            .orElseThrow(() -> noIndex(scope, "GEONEAR field=" + path + " "));
     return List.of(new Access(best.index().name(), best, scope.spec().sort() == null));
   }
 
@@ -96,6 +97,11 @@ public final class GeoAccess implements SpecialAccess {
     if (paths.size() == 1) {
       return FieldPath.of(paths.getFirst());
     }
+    if (scope.collection().isTimeSeries()) {
+      throw new TapdbException(
+          QueryErrorCode.GEO_NEAR_WITHOUT_KEY,
+          "$geoNear on a time series collection needs a 'key'");
+    }
     if (paths.size() > 1) {
       throw new TapdbException(
           ErrorCode.INDEX_NOT_FOUND,
@@ -109,16 +115,18 @@ public final class GeoAccess implements SpecialAccess {
         scope.collection().indexes().stream()
             .anyMatch(index -> index.definition().keys() instanceof GeoKeys);
     throw hasAny
-        ? noIndex("")
+        ? noIndex(scope, "")
         : new TapdbException(
             ErrorCode.INDEX_NOT_FOUND,
             "$geoNear requires a 2d or 2dsphere index, but none were found");
   }
 
   /** Parse Server reads the field from the message, to create the index and ask again. */
-  private static TapdbException noIndex(String field) {
+  private static TapdbException noIndex(PlanningScope scope, String field) {
     return new TapdbException(
-        ErrorCode.NO_QUERY_EXECUTION_PLANS,
+        scope.collection().isTimeSeries()
+            ? QueryErrorCode.NEAR_NOT_ALLOWED
+            : ErrorCode.NO_QUERY_EXECUTION_PLANS,
         "error processing query: "
             + field
             + "planner returned error :: caused by :: unable to find index for $geoNear query; a"

@@ -74,6 +74,15 @@ public final class Targets {
     return owner == null ? namespace : owner.namespace();
   }
 
+  /** Refuses the name of buckets for an ordinary collection. */
+  public static void refuseBuckets(Namespace namespace) {
+    if (namespace.isBuckets()) {
+      throw new TapdbException(
+          ErrorCode.ILLEGAL_OPERATION,
+          namespace + " is a name for the buckets of a time series collection");
+    }
+  }
+
   /** Whether the collection exists; those of {@link VirtualCollections} always do. */
   public static boolean exists(NodeData data, Namespace namespace) {
     return VirtualCollections.has(namespace)

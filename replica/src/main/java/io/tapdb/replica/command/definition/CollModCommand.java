@@ -23,6 +23,7 @@ import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.FeatureLevels;
+import io.tapdb.replica.port.NodeClock;
 import java.util.Set;
 
 /** Changes options of a collection or of one of its indexes. */
@@ -83,13 +84,19 @@ public final class CollModCommand extends Command {
   private final NodeData data;
   private final FeatureLevels levels;
   private final CollectionLinks links;
+  private final NodeClock clock;
   private final Acknowledgement acknowledgement;
 
   public CollModCommand(
-      NodeData data, FeatureLevels levels, CollectionLinks links, Acknowledgement acknowledgement) {
+      NodeData data,
+      FeatureLevels levels,
+      CollectionLinks links,
+      NodeClock clock,
+      Acknowledgement acknowledgement) {
     super(SPEC);
     this.levels = levels;
     this.links = links;
+    this.clock = clock;
     this.data = data;
     this.acknowledgement = acknowledgement;
   }
@@ -104,6 +111,9 @@ public final class CollModCommand extends Command {
     }
     Doc changes = changes(invocation.command());
     VirtualCollections.refuseAsSource(namespace, changes);
+    if (data.engine().listings().isTimeSeries(namespace)) {
+      TimeSeriesOptions.checkExpiry(changes, clock.millis());
+    }
     Runnable trial =
         () -> data.engine().catalogChanges().tryModify(namespace, changes, invocation.operation());
     CollectionLinks.Definition modify =

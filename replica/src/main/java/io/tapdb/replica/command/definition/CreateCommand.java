@@ -27,6 +27,7 @@ import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.FeatureLevels;
+import io.tapdb.replica.port.NodeClock;
 import java.util.Set;
 import java.util.UUID;
 
@@ -85,13 +86,19 @@ public final class CreateCommand extends Command {
   private final NodeData data;
   private final FeatureLevels levels;
   private final CollectionLinks links;
+  private final NodeClock clock;
   private final Acknowledgement acknowledgement;
 
   public CreateCommand(
-      NodeData data, FeatureLevels levels, CollectionLinks links, Acknowledgement acknowledgement) {
+      NodeData data,
+      FeatureLevels levels,
+      CollectionLinks links,
+      NodeClock clock,
+      Acknowledgement acknowledgement) {
     super(SPEC);
     this.levels = levels;
     this.links = links;
+    this.clock = clock;
     this.data = data;
     this.acknowledgement = acknowledgement;
   }
@@ -99,7 +106,14 @@ public final class CreateCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
-    Namespace namespace = Targets.collection(invocation, arguments);
+    Namespace named = Targets.collection(invocation, arguments);
+    if (arguments.value(TimeSeriesOptions.OPTION).isNullish()) {
+      Targets.refuseBuckets(named);
+    } else {
+      TimeSeriesOptions.checkExpiry(invocation.command(), clock.millis());
+    }
+    Namespace namespace =
+        named.isBuckets() ? Namespace.parse(named.withoutBuckets().toString()) : named;
     if (Targets.isReserved(namespace) && !namespace.isProfile()) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE, "Invalid system namespace: " + namespace);

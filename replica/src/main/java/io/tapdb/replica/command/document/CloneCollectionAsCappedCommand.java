@@ -89,6 +89,7 @@ public final class CloneCollectionAsCappedCommand extends Command {
 
   private static Namespace ordinary(String database, String name) {
     Namespace namespace = Namespace.of(database, name);
+    Targets.refuseBuckets(namespace);
     if (Targets.isReserved(namespace) || namespace.isLocal()) {
       throw new TapdbException(
           ErrorCode.INVALID_NAMESPACE,

@@ -159,10 +159,10 @@ public final class FindCommand extends Command {
             ErrorCode.BAD_VALUE, "cannot use tailable option with a sort other than {$natural: 1}");
       }
     }
-    if (reads.isView(namespace)) {
+    if (reads.isView(namespace) || reads.data().engine().listings().isTimeSeries(namespace)) {
       throw new TapdbException(
           ErrorCode.INVALID_PIPELINE_OPERATOR,
-          "tailable cursors are not supported on the view " + namespace);
+          "tailable cursors are not supported on the view or time series " + namespace);
     }
     if (!reads.isCapped(namespace) && Targets.exists(reads.data(), namespace)) {
       throw new TapdbException(

@@ -59,7 +59,18 @@ class TimeSeriesDefinitionsTest {
         """
         40414 {create: 'd', timeseries: {}}
         72 {create: 'd', timeseries: {timeField: 'a.b'}}
-        2 {create: 'd', timeseries: {timeField: '$t'}}
+        2 {create: 'd', timeseries: {timeField: '$**'}}
+        2 {create: 'd', timeseries: {timeField: 't', metaField: '$m'}}
+        20 {create: 'system.buckets.d'}
+        20 {cloneCollectionAsCapped: 'plain', toCollection: 'system.buckets.d', size: 1000}
+        73 {create: 'system.buckets.', timeseries: {timeField: 't'}}
+        48 {create: 'system.buckets.plain', timeseries: {timeField: 't'}}
+        72 {create: 'd', timeseries: {timeField: 't'}, expireAfterSeconds: 2147483647}
+        72 {collMod: 'c', expireAfterSeconds: 2147483647}
+        72 {collMod: 'c', expireAfterSeconds: -0.5}
+        168 {find: 'c', tailable: true}
+        5626500 {find: 'c', filter: {v: {$near: [0, 0]}}}
+        5892921 {aggregate: 'c', cursor: {}, pipeline: [{$geoNear: {near: [0, 0], distanceField: 'd'}}]}
         72 {create: 'd', timeseries: {timeField: 't', metaField: 't'}}
         2 {create: 'd', timeseries: {timeField: 't', granularity: 'days'}}
         72 {create: 'd', timeseries: {timeField: 't', bucketMaxSpanSeconds: 60}}
@@ -91,7 +102,7 @@ class TimeSeriesDefinitionsTest {
 
   @Test
   void itIsListedWithItsGranularity() {
-    node.ok("{collMod: 'c', timeseries: {granularity: 'minutes'}}");
+    node.ok("{collMod: 'c', timeseries: {granularity: 'minutes'}, cappedMax: 1}");
     assertThat(shown("{listCollections: 1, filter: {name: 'c'}}"))
         .isEqualTo(
             "[{name: c, type: timeseries, options: {timeseries: {timeField: t, metaField: m,"
@@ -124,6 +135,36 @@ class TimeSeriesDefinitionsTest {
         "t: {$date: 0}, m: {é: 1, b: [2, [{z: 1, y: 2}]], ab: 1, a: 1}, v: {b: 1, a: 1}");
     assertThat(shown("{find: 'c', filter: {'m.a': 1}, projection: {t: 0}}"))
         .isEqualTo("[{_id: 7, m: {a: 1, ab: 1, b: [2, [{y: 2, z: 1}]], é: 1}, v: {b: 1, a: 1}}]");
+  }
+
+  @Test
+  void anUpsertFindsWhatItHasAdded() {
+    String upsert = "{findAndModify: 'c', upsert: true, new: true, query: {t: {$date: 9}, ";
+    Refusals.check(node, "2 " + upsert + "m: {b: 1, a: 1}}, update: {$inc: {v: 1}}}");
+    assertThat(node.ok(upsert + "v: 8}, update: {$set: {m: {b: 1, a: 1}}}}").toString())
+        .contains("{\"a\": 1, \"b\": 1}");
+    node.ok(upsert + "m: {a: 1, b: 1}}, update: {$inc: {v: 1}}}");
+
+    assertThat(values("c")).isEqualTo("[1, 2, 3, 9]");
+  }
+
+  @Test
+  void itsNameLeavesRoomForThatOfItsBuckets() {
+    Refusals.check(node, "73 {create: '" + "n".repeat(236) + "', " + SERIES + "}");
+    node.ok("{create: '" + "n".repeat(235) + "', " + SERIES + "}");
+  }
+
+  @Test
+  void itsFieldsMayHaveNamesThatNoIndexCan() {
+    node.ok("{create: 'system.buckets.d', timeseries: {timeField: '$t', metaField: ''}}");
+    node.fill("d", 1, 3, "'$t': {$date: #}, '': #, v: #");
+    node.restart();
+    node.ok("{update: 'd', updates: [{q: {'': 2}, u: {$set: {v: 9}}}]}");
+
+    assertThat(column("{find: 'd'}", "v")).isEqualTo("[1, 9, 3]");
+    assertThat(node.find("{find: 'system.buckets.d'}")).hasSize(3);
+    assertThat(shown("{listIndexes: 'd'}")).isEqualTo("[]");
+    Refusals.check(node, "2 {aggregate: 'd', cursor: {}, pipeline: [{$merge: 'd'}]}");
   }
 
   @Test
