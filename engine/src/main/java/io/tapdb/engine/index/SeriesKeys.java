@@ -18,6 +18,9 @@ import java.util.List;
  * @param fields the meta field, if there is one, and the time field
  */
 public record SeriesKeys(List<IndexField> fields, Collation collation) implements KeySource {
+  /** A block holds the key beside the document, and must stay small enough for an initial sync. */
+  private static final int MAX_SERIES_BYTES = 16 << 20;
+
   @Override
   public IndexKeys of(Doc document, KeyMeter meter) {
     String timeField = fields.getLast().path().text();
@@ -31,6 +34,14 @@ public record SeriesKeys(List<IndexField> fields, Collation collation) implement
     KeyWriter series = new KeyWriter();
     meter.limiting(collation).write(series, meta, false);
     meter.add(series.end().size() + Long.BYTES);
+    if (series.size() > MAX_SERIES_BYTES && meter.mayRefuse()) {
+      throw new TapdbException(
+          ErrorCode.BSON_OBJECT_TOO_LARGE,
+          "the meta value takes "
+              + series.size()
+              + " bytes as a key; the most is "
+              + MAX_SERIES_BYTES);
+    }
     byte[] key = SeriesKey.first(series.toByteArray(), time.int64());
     return new IndexKeys(
         List.of(new IndexKeys.Key(key, document.toByteArray())), meta.isArray() ? 1 : 0);

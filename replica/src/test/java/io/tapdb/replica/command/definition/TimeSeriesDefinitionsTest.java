@@ -149,6 +149,14 @@ class TimeSeriesDefinitionsTest {
   }
 
   @Test
+  void aMetaValueMustNotSwellBeyondADocumentAsAKey() {
+    // each zero byte takes two there
+    String zeros =
+        "{$reduce: {input: {$range: [0, 23]}, initialValue: '\\u0000', in: {$concat: ['$$value', '$$value']}}}";
+    Refusals.check(node, "10334 {findAndModify: 'c', update: [{$set: {m: " + zeros + "}}]}");
+  }
+
+  @Test
   void itsNameLeavesRoomForThatOfItsBuckets() {
     Refusals.check(node, "73 {create: '" + "n".repeat(236) + "', " + SERIES + "}");
     node.ok("{create: '" + "n".repeat(235) + "', " + SERIES + "}");
