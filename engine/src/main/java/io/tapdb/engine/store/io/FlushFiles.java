@@ -75,6 +75,10 @@ final class FlushFiles {
     Held entry = new Held(RocksKeys.key(toTable, key), value);
     held.addLast(entry);
     heldBytes += entry.bytes();
+    if (tableBytes == 0 && heldBytes > EDGE_BYTES) {
+      // a large table shares no file, however many small ones have come before
+      files.endFile();
+    }
     while (heldBytes > EDGE_BYTES) {
       writeOldest();
     }
@@ -93,7 +97,7 @@ final class FlushFiles {
    * time.
    */
   private boolean endsBefore(int next) {
-    boolean cheap = files.count() < FEW_FILES && !isOwn(next);
+    boolean cheap = (tableBytes > 0 || files.count() < FEW_FILES) && !isOwn(next);
     return files.bytes() > SPLIT_BYTES || cheap || (isOwn(table) && !isOwn(next));
   }
 

@@ -97,6 +97,26 @@ class FlushFilesTest {
   }
 
   @Test
+  void aLargeTableSharesNoFileWithManySmallOnes() throws RocksDBException {
+    List<String> written = new ArrayList<>();
+    try (SstWriter out =
+        new SstWriter(
+            options.options(), () -> directory.resolve("f" + files++).toString(), written)) {
+      FlushFiles tables = new FlushFiles(out, ends);
+      for (int table = 0; table < 20; table++) {
+        for (long id = 0; id < (table == 15 ? 300 : 1); id++) {
+          tables.put(
+              Tables.id(Tables.FIRST_FREE + table, Tables.RECORDS),
+              Tables.recordKey(id),
+              new byte[VALUE_BYTES]);
+        }
+      }
+      tables.finish();
+    }
+    assertThat(written).map(FlushFilesTest::count).endsWith(196, 104, 4);
+  }
+
+  @Test
   void ofLongKeysLittleIsRemembered() throws RocksDBException {
     byte[] key = new byte[1 << 20];
     try (SstWriter out =
