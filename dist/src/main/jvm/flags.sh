@@ -133,6 +133,12 @@ backup_tool_flags() {
   flags+=(-Dio.netty.allocator.maxOrder=11 -Dio.netty.allocator.numDirectArenas=1)
 }
 
+# Sets flags for migrate, whose batches die young. The serial collector needs the least memory beside the heap.
+migration_flags() {
+  backup_tool_flags
+  has_collector || flags+=(-XX:+UseSerialGC -XX:SurvivorRatio=3 -XX:MaxTenuringThreshold=15)
+}
+
 # Sets flags for a short-lived tool.
 tool_flags() {
   common_flags

@@ -153,6 +153,18 @@ rehearse_backup() {
   wait "$tool"
 }
 
+# The same for MongoDB's driver.
+rehearse_migration() {
+  local directory=$1
+  class_path "$directory"
+  migration_flags
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/migrate" -cp "$class_path" \
+    io.tapdb.tools.Main migrate check --from "mongodb://127.0.0.1:$port" --json \
+    </dev/null >>"$directory/tools.log" 2>&1 9>&- &
+  tool=$!
+  wait "$tool"
+}
+
 # Creates archives of the classes that a node and the tools load in a directory with jars. They only speed up starts;
 # without them, this fails.
 archive_classes() {
@@ -162,10 +174,11 @@ archive_classes() {
   if start_rehearsal "$directory"; then
     rehearse_shell "$directory" || rehearse_shell "$directory" || rm -f "$directory/recording/tools"
     rehearse_backup "$directory" || rm -f "$directory/recording/backup"
+    rehearse_migration "$directory" || rm -f "$directory/recording/migrate"
   fi
   kill "$node" 2>/dev/null || true
   wait "$node" || true
-  for name in node tools backup; do
+  for name in node tools backup migrate; do
     mv "$directory/recording/$name" "$directory/$name-$java_version.jsa" 2>/dev/null || status=1
   done
   rm -rf "$directory/recording"
@@ -225,7 +238,6 @@ become_tool() {
 become_backup_tool() {
   local arguments heap=256 classes=backup
   [[ $1 == restore ]] && heap=512 classes=node
-  [[ $1 == migrate ]] && heap=320
   prepare
   class_path "$current"
   backup_tool_flags
@@ -240,6 +252,21 @@ become_backup_tool() {
   fi
   # a node on the same machine comes first, unless the tool is in a hurry
   [[ $1 == backup && ! ${*:2} =~ --follow|--full-speed ]] && type -P nice >/dev/null && priority='nice -n 7'
+  with_terminals
+  become_node -cp "$class_path" io.tapdb.tools.Main "${arguments[@]}"
+}
+
+# With this heap the process stays below 512 MB.
+become_migration() {
+  local arguments
+  prepare
+  class_path "$current"
+  migration_flags
+  with_natives "$current"
+  with_archive migrate
+  hide_passwords "$@"
+  with_heap 320
+  [[ ${TAPDB_JAVA_OPTS:-} == *-Xm* ]] || flags+=(-Xms96m -Xmn64m)
   with_terminals
   become_node -cp "$class_path" io.tapdb.tools.Main "${arguments[@]}"
 }
@@ -268,7 +295,10 @@ run_command() {
     shell | import | export | demo | cluster | stat | top | report | rollback)
       become_tool "$command" "$@"
       ;;
-    backup | restore | migrate)
+    migrate)
+      become_migration "$command" "$@"
+      ;;
+    backup | restore)
       become_backup_tool "$command" "$@"
       ;;
     inspect | user)
