@@ -43,6 +43,16 @@ class ReachableClassesTest {
           new Missing("ch.qos.logback.core.net.", "jakarta.mail."),
           new Missing("io.micrometer.core.instrument.AbstractTimer", "org.LatencyUtils."),
           new Missing("io.prometheus.metrics.core.exemplars.", "io.prometheus.metrics.tracer."),
+          // MongoDB's driver probes for Kotlin and the SDKs of AWS; migrate uses neither its
+          // encryption
+          // of fields, nor its traces, nor Unix sockets
+          new Missing("com.mongodb.", "org.bson.codecs.kotlin"),
+          new Missing("com.mongodb.internal.authentication.", "com.amazonaws."),
+          new Missing("com.mongodb.internal.authentication.", "software.amazon."),
+          new Missing("com.mongodb.", "com.mongodb.crypt.capi."),
+          new Missing("com.mongodb.", "com.mongodb.internal.crypt.capi."),
+          new Missing("com.mongodb.internal.observability.", "io.micrometer.tracing."),
+          new Missing("com.mongodb.internal.connection.", "jnr.unixsocket."),
           // Tika's configuration as XML, with another parser than the JDK's
           new Missing("org.apache.commons.xml.", "net.sf.saxon."));
 

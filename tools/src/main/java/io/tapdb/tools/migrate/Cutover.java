@@ -73,7 +73,9 @@ final class Cutover {
       } while (!beginPause());
       awaitSilence(mover, verification);
       requireEqual(verification, persist(this::definitions));
-      owesLift.set(false);
+      if (!owesLift.getAndSet(false) && isBlocked) {
+        throw Failure.lasting("stopped before the end");
+      }
       // the move before this one may have blocked it
       persist(() -> ledger.move().generation() > 1 && new UserWrites(route.target()).allow());
       mover.end();

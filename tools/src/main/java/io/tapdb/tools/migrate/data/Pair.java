@@ -32,7 +32,7 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
   static final int FIRST_CHUNK = 16;
 
   private static final int CHUNK_DOCUMENTS = 10_000;
-  private static final long RANGE_BYTES = 64 << 20;
+  private static final long RANGE_BYTES = 16 << 20;
   private static final int MAX_RANGES = 8;
   private static final int SAMPLES_PER_RANGE = 16;
 

@@ -35,6 +35,9 @@ import java.util.stream.Collectors;
  * Changes find their collection by its UUID, so it does no harm that names are ahead of them.
  */
 final class Alignment {
+  /** Reading larger documents again costs more than sorting their keys saves. */
+  private static final int LARGE_DOCUMENT = 700;
+
   private final Route route;
   private final Lease lease;
   private final IndexBuilds builds;
@@ -210,20 +213,25 @@ final class Alignment {
               + " as the origin does: "
               + gap.differences().getFirst());
     }
-    long size = number(route.atOrigin().statistics(shape), "size");
+    Doc statistics = route.atOrigin().statistics(shape);
+    long size = number(statistics, "size");
     Copy copy =
         new Copy(
             shape.key(), present.key(), shape.isView() ? List.of() : null, listedAt, size, 0, 0);
     Carried made = new Carried(copy, present);
     made.shape = shape;
     modify(made, false);
-    tryIndexes(made);
+    prepareIndexes(made, number(statistics, "avgObjSize") > LARGE_DOCUMENT);
     lease.save(List.of(copy));
     carried.put(made.key, made);
   }
 
-  /** So that an index which TapDB refuses ends the move before the copy, not after it. */
-  private void tryIndexes(Carried empty) {
+  /**
+   * Tries the indexes, so that TapDB refuses one before the copy and not after it.
+   *
+   * @param keeps whether those that are not unique stay, and are filled by the copy
+   */
+  private void prepareIndexes(Carried empty, boolean keeps) {
     if (route.target().server().isTapdb() && empty.size > 0 && !empty.missingIndexes.isEmpty()) {
       Namespace name = empty.present.name();
       route
@@ -231,7 +239,10 @@ final class Alignment {
           .write(
               name.database(),
               empty.present.listed().createIndexes(name.collection(), empty.missingIndexes));
-      dropIndexes(name, empty.missingIndexes);
+      dropIndexes(
+          name,
+          empty.missingIndexes.stream().filter(index -> !keeps || isSet(index, "unique")).toList());
+      relist(empty);
     }
   }
 

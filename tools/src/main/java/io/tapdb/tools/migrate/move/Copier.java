@@ -7,6 +7,7 @@ import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.data.Measurements;
 import io.tapdb.tools.migrate.data.Pair;
 import io.tapdb.tools.migrate.data.Range;
+import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.state.Lease;
 import java.util.ArrayList;
@@ -83,6 +84,18 @@ record Copier(Route route, Lease lease, Crew crew) {
     lease.require();
     try (Session session = route.target().session()) {
       session.insert(each.shape.name(), documents, ErrorCode.DUPLICATE_KEY);
+    } catch (Failure failure) {
+      boolean mayPass =
+          failure.isOfIndex()
+              && route
+                  .atOrigin()
+                  .one(each.shape.name())
+                  .map(now -> !route.gap(each.present, now, false).commands().isEmpty())
+                  .orElse(true);
+      throw mayPass
+          ? Failure.of(
+              ErrorCode.QUERY_PLAN_KILLED, "an index of " + each.shape.name() + " was dropped")
+          : failure;
     }
     count(each, documents);
   }

@@ -47,6 +47,10 @@ public final class Side implements AutoCloseable {
    */
   public Side(String option, String address) {
     uri = parse(option, address);
+    if (uri.getHosts().stream().anyMatch(host -> host.endsWith(".sock"))) {
+      throw Failure.of(
+          ErrorCode.FAILED_TO_PARSE, option + " needs a host and port, not a Unix socket");
+    }
     client = connect(SILENCE_SECONDS);
     try {
       Doc hello = admin(doc("isMaster", 1));
