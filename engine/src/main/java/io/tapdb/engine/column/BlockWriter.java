@@ -5,8 +5,10 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +35,10 @@ final class BlockWriter {
   private final long[] seriesNumbers;
   private final long[] seriesSizes;
   private final List<ColumnWriter> columns = new ArrayList<>();
-  private final Map<Path, ColumnWriter> byPath = new HashMap<>();
+
+  /** A path has several columns only if a document repeats a name; they take turns. */
+  private final Map<Path, Deque<ColumnWriter>> byPath = new HashMap<>();
+
   private final Map<List<ColumnWriter>, Integer> shapes = new LinkedHashMap<>();
 
   /** The columns of the row that is being added. */
@@ -122,14 +127,14 @@ final class BlockWriter {
     ColumnWriter column = shape.size() < lastShape.size() ? lastShape.get(shape.size()) : null;
     if (column == null || column.usedBy == rows || !column.is(parent, nested, bytes, from, to)) {
       byte[] head = Arrays.copyOfRange(bytes, from, to);
-      column =
+      Deque<ColumnWriter> namesakes =
           byPath.computeIfAbsent(
-              new Path(parent, nested, ByteBuffer.wrap(head)),
-              absent -> newColumn(parent, nested, head));
-      for (; column.usedBy == rows; column = column.namesake) {
-        column.namesake =
-            column.namesake == null ? newColumn(parent, nested, head) : column.namesake;
-      }
+              new Path(parent, nested, ByteBuffer.wrap(head)), absent -> new ArrayDeque<>(1));
+      column =
+          namesakes.isEmpty() || namesakes.getFirst().usedBy == rows
+              ? newColumn(parent, nested, head)
+              : namesakes.removeFirst();
+      namesakes.addLast(column);
     }
     column.usedBy = rows;
     shape.add(column);

@@ -26,9 +26,6 @@ final class ColumnWriter {
   private final Map<ByteBuffer, Integer> codes = new HashMap<>();
   private int count;
 
-  /** The column for the next field of the same name and type in one document. */
-  ColumnWriter namesake;
-
   /** The last row whose shape was found to have this column. */
   int usedBy = -1;
 
