@@ -15,6 +15,7 @@ import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.state.Copy;
 import io.tapdb.tools.migrate.state.Lease;
 import java.util.ArrayList;
@@ -156,7 +157,20 @@ final class Alignment {
 
   private void drop(Namespace name) {
     lease.require();
-    route.target().write(name.database(), doc("drop", name.collection()));
+    if (isPermanent(name)) {
+      try (Session session = route.target().session()) {
+        session.delete(name, List.of(Doc.EMPTY));
+      }
+    } else {
+      route.target().write(name.database(), doc("drop", name.collection()));
+    }
+  }
+
+  /** Older versions of MongoDB can only empty the collection of stored functions. */
+  private boolean isPermanent(Namespace name) {
+    return name.collection().equals("system.js")
+        && route.target().server().major() < 8
+        && Listing.withoutIndexes(route.target(), name).isPresent();
   }
 
   private void rename(List<Carried> renamed) {
@@ -201,9 +215,11 @@ final class Alignment {
   private void create(Shape shape, long listedAt) {
     Namespace name = shape.name();
     vacate(name);
-    route
-        .target()
-        .write(name.database(), route.adapted(shape, false).listed().create(name.collection()));
+    if (!isPermanent(name)) {
+      route
+          .target()
+          .write(name.database(), route.adapted(shape, false).listed().create(name.collection()));
+    }
     Shape present = listed(name);
     Gap gap = route.gap(present, shape, false);
     if (gap.needsNewCopy()) {
