@@ -28,9 +28,7 @@ public final class NetChanges {
     /** Those that wait for the target's document. */
     final List<Doc> updates = new ArrayList<>();
 
-    /** The timestamp of its insert in this batch, or 0. */
-    long inserted;
-
+    boolean wasInserted;
     boolean wasDeleted;
     boolean isUnknown;
 
@@ -47,16 +45,15 @@ public final class NetChanges {
    * Sums up changes.
    *
    * @param mayBeAhead whether the target may have newer documents than the changes
-   * @param isSharded whether the origin is
    */
-  public NetChanges(List<Change> changes, boolean mayBeAhead, boolean isSharded) {
+  public NetChanges(List<Change> changes, boolean mayBeAhead) {
     for (Change change : changes) {
       Key id = new Key(change.id());
       Net net = documents.computeIfAbsent(id, any -> new Net());
       switch (change.kind()) {
         case INSERT -> {
           net.become(change.body());
-          net.inserted = change.time();
+          net.wasInserted = true;
           // inserts keep their order, which capped collections show
           documents.put(id, documents.remove(id));
         }
@@ -64,8 +61,6 @@ public final class NetChanges {
         case DELETE -> {
           net.become(null);
           net.wasDeleted = true;
-          // a document that changes its shard is deleted and inserted at once, in either order
-          net.isUnknown = isSharded && net.inserted == change.time();
         }
         case UPDATE -> {
           if (net.document != null) {
@@ -133,7 +128,7 @@ public final class NetChanges {
     Writes writes = new Writes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     documents.forEach(
         (id, net) -> {
-          boolean isNew = net.inserted != 0;
+          boolean isNew = net.wasInserted;
           boolean rewrites =
               net.document != null
                   && (isNew ? clears : !keepsPlaces && (clears || !canReplace(net.document)));

@@ -147,12 +147,13 @@ public final class Feed implements AutoCloseable {
 
   private void readStream(long after) {
     StreamEvents events = new StreamEvents(scope, origin.server(), this::add);
+    ShardedCommits commits =
+        new ShardedCommits(() -> ShardedCommits.Census.of(origin), events::read);
     long lastEvent = 0;
     long nudged = Waits.millis();
     try (Cursor cursor = origin.open("admin", StreamEvents.command(origin.server(), after))) {
       while (!isClosed && cursor.hasMore()) {
         List<Doc> batch = cursor.next(doc("batchSize", ENTRIES, "maxTimeMS", 100));
-        batch.forEach(events::read);
         lastEvent = batch.isEmpty() ? lastEvent : number(batch.getLast(), "clusterTime");
         long time = StreamEvents.timeOf(cursor.token());
         // more may come at the token's time: from its transaction, from another shard, or
@@ -162,6 +163,11 @@ public final class Feed implements AutoCloseable {
                 && !origin.server().isSharded()
                 && (time > after + 1 || time == lastEvent);
         long reached = isComplete ? time : time - 1;
+        if (origin.server().isSharded()) {
+          reached = commits.pass(batch, reached);
+        } else {
+          batch.forEach(event -> events.read(event, number(event, "clusterTime")));
+        }
         batcher.reach(reached);
         boolean isAwaited = reached < Math.max(awaited, lastEvent);
         if (batch.isEmpty()

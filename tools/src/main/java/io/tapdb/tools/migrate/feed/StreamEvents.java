@@ -3,7 +3,6 @@ package io.tapdb.tools.migrate.feed;
 
 import static io.tapdb.tools.migrate.side.Bsons.at;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
-import static io.tapdb.tools.migrate.side.Bsons.number;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
 
@@ -43,8 +42,7 @@ record StreamEvents(Scope scope, Server origin, Consumer<Change> changes) {
         "aggregate", 1, "pipeline", List.of(doc("$changeStream", options)), "cursor", Doc.EMPTY);
   }
 
-  void read(Doc event) {
-    long time = number(event, "clusterTime");
+  void read(Doc event, long time) {
     Namespace name = name(part(event, "ns"));
     Value uuid = event.get("collectionUUID");
     String type = text(event, "operationType");
@@ -65,7 +63,14 @@ record StreamEvents(Scope scope, Server origin, Consumer<Change> changes) {
           case "drop" -> uuid.isMissing() ? Change.Kind.RESET : Change.Kind.DEFINE;
           default -> Change.Kind.DEFINE;
         };
-    changes.accept(new Change(time, kind, name, uuid, at(event, "documentKey", "_id"), body));
+    Value id = at(event, "documentKey", "_id");
+    changes.accept(new Change(time, kind, name, uuid, id, body));
+    if (kind == Change.Kind.DELETE
+        && event.has("txnNumber")
+        && !part(event, "documentKey").without("_id").isEmpty()) {
+      // a document whose shard key changes is deleted and inserted, and either may show first
+      changes.accept(new Change(time, Change.Kind.UNKNOWN, name, uuid, id, body));
+    }
   }
 
   private static Namespace name(Doc named) {

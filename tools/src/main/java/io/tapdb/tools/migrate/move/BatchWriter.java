@@ -133,9 +133,7 @@ final class BatchWriter {
         (each, changes) -> {
           if (!each.shape.isSeries()) {
             Pair pair = route.pair(each.shape, changes.getLast().time());
-            NetChanges net =
-                new NetChanges(
-                    changes, !each.isSettled(position), route.origin().server().isSharded());
+            NetChanges net = new NetChanges(changes, !each.isSettled(position));
             Pair.filters(net.updated())
                 .forEach(
                     ids ->

@@ -33,7 +33,6 @@ class NetChangesTest {
                 change(Change.Kind.UPDATE, 1, "{diff: {i: {a: 1}}}"),
                 change(Change.Kind.UPDATE, 2, "{diff: {i: {b: 1}}}"),
                 change(Change.Kind.INSERT, 3, "{_id: 3}")),
-            false,
             false);
     assertThat(net.updated()).hasToString("[2]");
     net.foundAtTarget(doc("_id", 2));
@@ -48,27 +47,17 @@ class NetChangesTest {
 
   @Test
   void aDocumentThatTheTargetLacksIsLeftToTheCopyOrReadAgain() {
-    NetChanges net =
-        new NetChanges(List.of(change(Change.Kind.UPDATE, 1, "{diff: {}}")), true, false);
+    NetChanges net = new NetChanges(List.of(change(Change.Kind.UPDATE, 1, "{diff: {}}")), true);
     assertThat(net.unknown(false)).isEmpty();
     assertThat(shown(net.writes(true, false))).isEqualTo("[] [] []");
     assertThat(net.unknown(true)).hasToString("[1]");
   }
 
   @Test
-  void aDocumentThatMayHaveChangedItsShardIsReadAgain() {
-    List<Change> changes =
-        List.of(change(Change.Kind.INSERT, 1, "{_id: 1}"), change(Change.Kind.DELETE, 1, "{}"));
-    assertThat(new NetChanges(changes, false, true).unknown(true)).hasSize(1);
-    assertThat(new NetChanges(changes, false, false).unknown(true)).isEmpty();
-  }
-
-  @Test
   void whatAReplacementWouldAlterIsInserted() {
     for (String body : List.of("{_id: 1, $a: 1}", "{_id: 1, t: {$timestamp: {t: 0, i: 0}}}")) {
       NetChanges.Writes writes =
-          new NetChanges(List.of(change(Change.Kind.REPLACE, 1, body)), false, false)
-              .writes(false, false);
+          new NetChanges(List.of(change(Change.Kind.REPLACE, 1, body)), false).writes(false, false);
       assertThat(writes.deletes()).hasSameSizeAs(writes.inserts()).hasSize(1);
     }
   }
