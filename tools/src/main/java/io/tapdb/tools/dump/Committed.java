@@ -20,13 +20,24 @@ import java.util.function.Consumer;
 final class Committed implements Dump.Sink, Closeable {
   private final Consumer<Change> changes;
   private final Map<String, Path> undecided = new HashMap<>();
+  private long entries;
 
   Committed(Consumer<Change> changes) {
     this.changes = changes;
   }
 
+  /** Whether it is at the first entry, which is from before the dump began. */
+  boolean isBeforeDump() {
+    return entries == 1;
+  }
+
   @Override
   public void accept(Doc entry) {
+    entries++;
+    read(entry);
+  }
+
+  private void read(Doc entry) {
     Change change = Change.of(entry);
     try {
       switch (change.kind()) {
@@ -62,7 +73,7 @@ final class Committed implements Dump.Sink, Closeable {
   }
 
   private void unpack(Doc part) {
-    Endpoint.documents(part.get("applyOps")).forEach(this::accept);
+    Endpoint.documents(part.get("applyOps")).forEach(this::read);
   }
 
   /** Forgets the transactions that were open when the dump ended. */

@@ -37,6 +37,7 @@ public final class Loading implements AutoCloseable {
   private final Inserts inserts;
   private final Replay replay;
   private final HeldBuckets buckets;
+  private final Committed oplog = new Committed(this::follow);
   private final Map<Namespace, Filling> fillings = new ConcurrentHashMap<>();
   private final AtomicLong bytes = new AtomicLong();
   private LongConsumer progress;
@@ -76,8 +77,8 @@ public final class Loading implements AutoCloseable {
       shortfall.pending(
           OPLOG, "is not replayed to its end, so the documents are of different moments");
     }
-    try (Committed oplog = new Committed(this::follow)) {
-      survey.dump().read(stream -> sink(stream, oplog));
+    try (oplog) {
+      survey.dump().read(this::sink);
     }
     replay.flush();
     buckets.release(series -> fillings.get(series).sink());
@@ -99,7 +100,7 @@ public final class Loading implements AutoCloseable {
     return replayed;
   }
 
-  private Dump.Sink sink(Namespace stream, Committed oplog) {
+  private Dump.Sink sink(Namespace stream) {
     if (stream.equals(Dump.OPLOG)) {
       inserts.await();
       return oplog;
@@ -125,7 +126,8 @@ public final class Loading implements AutoCloseable {
   }
 
   private void follow(Change change) {
-    accountsChanged |= change.isWrite() && Survey.hasAccounts(change.stream());
+    accountsChanged |=
+        change.isWrite() && Survey.hasAccounts(change.stream()) && !oplog.isBeforeDump();
     Namespace name = change.subject();
     Contents.Effect effect = contents.follow(change);
     if (effect != Contents.Effect.WRITE && effect != Contents.Effect.NONE) {
