@@ -21,6 +21,8 @@ public final class FinalValidation {
       String options = "/?directConnection=true&serverSelectionTimeoutMS=2000";
       try (TapClient client = TapClient.connect("tapdb://127.0.0.1:" + port + options)) {
         of(() -> client);
+      } catch (TapException silent) {
+        // like a node that cannot be read
       }
     }
   }
