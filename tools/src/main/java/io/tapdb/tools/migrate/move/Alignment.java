@@ -13,6 +13,7 @@ import io.tapdb.tools.migrate.catalog.Gap;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.data.Range;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
@@ -62,6 +63,10 @@ final class Alignment {
       if (present.containsKey(copy.targetKey())) {
         carried.put(copy.key(), new Carried(copy, present.get(copy.targetKey())));
       } else {
+        // a process has ended while it made this one, and the origin may no longer have the name
+        present.values().stream()
+            .filter(each -> each.name().toString().equals(copy.targetKey()))
+            .forEach(each -> vacate(each.name()));
         lease.forget(copy.key());
       }
     }
@@ -197,7 +202,7 @@ final class Alignment {
     each.present = listed(to);
   }
 
-  /** An empty collection may be from a process that ended before it could record it. */
+  /** Frees a name, unless documents would be lost. */
   private void vacate(Namespace name) {
     lease.require();
     Optional<Shape> found = Listing.withoutIndexes(route.target(), name);
@@ -215,6 +220,8 @@ final class Alignment {
   private void create(Shape shape, long listedAt) {
     Namespace name = shape.name();
     vacate(name);
+    List<Range> rest = shape.isView() ? List.of() : null;
+    lease.save(List.of(new Copy(shape.key(), name.toString(), rest, listedAt, 0, 0, 0)));
     if (!isPermanent(name)) {
       route
           .target()
@@ -231,9 +238,7 @@ final class Alignment {
     }
     Doc statistics = route.atOrigin().statistics(shape);
     long size = number(statistics, "size");
-    Copy copy =
-        new Copy(
-            shape.key(), present.key(), shape.isView() ? List.of() : null, listedAt, size, 0, 0);
+    Copy copy = new Copy(shape.key(), present.key(), rest, listedAt, size, 0, 0);
     Carried made = new Carried(copy, present);
     made.shape = shape;
     modify(made, false);

@@ -15,7 +15,7 @@ import java.util.List;
  * A collection or view that a move has made at the target, and how far it is filled.
  *
  * @param key that of its {@link Shape} at the origin
- * @param targetKey the same at the target
+ * @param targetKey the same at the target; its name while it is being created
  * @param rest the ranges that are left; null until it is divided
  * @param readAt nothing was read of it after this timestamp of the origin
  * @param size in bytes at the origin, when it was found
