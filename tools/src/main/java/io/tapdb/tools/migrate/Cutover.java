@@ -12,9 +12,11 @@ import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.move.Mover;
+import io.tapdb.tools.migrate.move.Pace;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import io.tapdb.tools.migrate.verify.Difference;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Finishes a move. All is verified while the origin still takes writes, so that the pause has only
@@ -80,6 +83,10 @@ final class Cutover {
       persist(() -> ledger.move().generation() > 1 && new UserWrites(route.target()).allow());
       mover.end();
       pauseMillis = Waits.millis() - begun;
+    } catch (Lease.Lost lost) {
+      // the block is now up to the new holder, which may have finished the move
+      owesLift.set(false);
+      throw lost;
     } finally {
       lift();
       Runtime.getRuntime().removeShutdownHook(onSignal);
@@ -116,6 +123,7 @@ final class Cutover {
                 .allMatch(route.scope()::has);
     if (isWhole && route.origin().server().canBlockWrites()) {
       report.say("Blocking writes at the origin; " + writes.howToLift());
+      Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.BLOCKING, true));
       owesLift.set(true);
       try {
         isBlocked = writes.block();
@@ -161,8 +169,12 @@ final class Cutover {
       long changes = mover.changes();
       long quietAt = Waits.millis() + (isBlocked ? BLOCKED_QUIET_MILLIS : QUIET_MILLIS);
       mover.refreshAll();
-      verification.complete(any -> true, 2, report::comparing);
+      verification.complete(route.sight()::shows, 2, report::comparing);
       Waits.sleep(quietAt - Waits.millis());
+      // last, since only this notices writes that the feed does not show
+      if (!mover.twins().stream().map(Pace.Twin::origin).allMatch(route.sight()::shows)) {
+        verification.complete(any -> true, 2, report::comparing);
+      }
       verification.catchUp();
       if (mover.changes() == changes && mover.isReady() && verification.undecided() == 0) {
         return;
@@ -195,10 +207,14 @@ final class Cutover {
     isBlocked = isBlocked || persist(writes::areBlocked);
     String pause =
         pauseMillis == 0 ? "" : " after a pause of " + Sizes.seconds(pauseMillis * 1_000_000);
+    String names =
+        route.scope().selection().names().stream()
+            .map(name -> " " + name)
+            .collect(Collectors.joining(","));
     String uri = route.target().identity().toString();
     report.event(
         "finished",
-        "Finished" + pause + ". Switch the applications to " + uri,
+        "Finished" + names + pause + ". Switch the applications to " + uri,
         doc("blocked", isBlocked, "pauseMillis", pauseMillis, "uri", uri));
     report.say(
         isBlocked
@@ -207,7 +223,7 @@ final class Cutover {
     Move move = persist(ledger::move);
     if (move.carriesUsers()) {
       Logins logins = persist(route::logins);
-      Waits.insist(report::warn, logins::dropStaged);
+      Waits.insist(report::warn, () -> logins.dropStaged(move.id()));
       logins.kept(logins.claimed(move.logins())).forEach(report::warn);
     }
   }

@@ -23,7 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The commands between two connected sides. Each returns whether it has succeeded. */
 record Migration(Side origin, Side target, MoveOptions options, Report report) {
@@ -38,12 +40,14 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   }
 
   boolean run(List<String> recopy, boolean restart) {
-    Move move =
-        persist(
-            () ->
-                current(true)
-                    .filter(known -> !(restart && known.isSwitched()))
-                    .orElseGet(this::begin));
+    if (restart && persist(this::reversible).isPresent()) {
+      throw Failure.lasting(
+          "this is the way back, and --restart would drop the data of the old cluster; leave it out");
+    }
+    Predicate<Move> isMeant =
+        known -> known.ended() == 0 || (!restart && known.names().equals(options.chosen()));
+    Move move = persist(() -> current(true).filter(isMeant).orElseGet(this::begin));
+    requireStillValid(move);
     follow(
         move,
         mover -> {
@@ -91,6 +95,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
       Waits.insist(report::warn, () -> lease.take(claim));
       Move move = persist(lease::fence);
       if (!move.isSwitched()) {
+        Waits.insist(report::warn, () -> liftLeftBlock(ledger));
         work.accept(mover, crew);
       } else if (move.ended() == 0) {
         mover.end();
@@ -116,6 +121,27 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   }
 
   /** A finish that was killed leaves its block. */
+  private void liftLeftBlock(Ledger ledger) {
+    if (ledger.has(Ledger.Mark.BLOCKING)) {
+      if (new UserWrites(origin).allow()) {
+        report.warn("a finish has not come to its end; the origin takes writes again");
+      }
+      ledger.set(Ledger.Mark.BLOCKING, false);
+    }
+  }
+
+  /** A move that was finished, as for a trial, says nothing once the origin has changed again. */
+  private void requireStillValid(Move move) {
+    boolean isFollowedBack =
+        move.isSwitched() && persist(this::opposite).filter(back -> !back.isSwitched()).isPresent();
+    if (move.isSwitched()
+        && !isFollowedBack
+        && persist(() -> UserWrites.happenedAfter(route(move.scope()), move.position()))) {
+      throw Failure.lasting(
+          "this move was finished, but the origin has been written to since; to move again, drop the copies at the target and use tapdb migrate run --restart");
+    }
+  }
+
   private void warnOfBlock() {
     UserWrites writes = new UserWrites(origin);
     if (persist(writes::areBlocked)) {
@@ -172,9 +198,13 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Move move = persist(() -> current(false)).orElseThrow(this::noMove);
     Route route = route(move.scope());
     Ledger ledger = new Ledger(target, move.id());
+    requireStillValid(move);
     Cutover cutover = new Cutover(route, ledger, report);
     if (move.ended() == 0) {
       hold(route, ledger, Lease.Claim.FINISH, cutover::run);
+    }
+    if (reverse) {
+      Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.REVERSE, true));
     }
     cutover.announce();
     if (reverse) {
@@ -192,15 +222,20 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     return Move.choose(Ledger.moves(target), origin.identity(), options.chosen());
   }
 
-  /** A finished move in the other direction, if it is the latest between the two. */
+  /** The latest move between the two, if it was finished in the other direction with --reverse. */
   private Optional<Move> reversible() {
     Optional<Move> own = own();
     if (own.filter(move -> !move.isSwitched()).isPresent()) {
       return Optional.empty();
     }
-    return Move.choose(Ledger.movesIfAllowed(origin), target.identity(), options.chosen())
-        .filter(
-            move -> move.isSwitched() && move.generation() > own.map(Move::generation).orElse(0));
+    return opposite()
+        .filter(move -> move.generation() > own.map(Move::generation).orElse(0))
+        .filter(move -> new Ledger(origin, move.id()).has(Ledger.Mark.REVERSE));
+  }
+
+  /** The latest move in the other direction. */
+  private Optional<Move> opposite() {
+    return Move.choose(Ledger.movesIfAllowed(origin), target.identity(), options.chosen());
   }
 
   /** The move to work on, which is stored first if it is the way back. */
@@ -219,15 +254,19 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   private Move begin() {
     Route route = route(options.scope());
     long position = origin.now();
+    int before =
+        Stream.concat(own().stream(), opposite().stream())
+            .mapToInt(Move::generation)
+            .max()
+            .orElse(0);
+    if (opposite().filter(Move::isSwitched).isPresent()) {
+      report.say(
+          "This begins a new copy; for the way back without one, repeat the finish with --reverse");
+    }
     new Survey(route, Optional.empty(), !options.noUsers).requirePassable(report);
     Move move =
         Move.begin(
-            origin.identity(),
-            options.chosen(),
-            !options.noUsers,
-            own().map(Move::generation).orElse(0) + 1,
-            position,
-            Set.of());
+            origin.identity(), options.chosen(), !options.noUsers, before + 1, position, Set.of());
     Ledger.create(target, move, List.of());
     return move;
   }

@@ -7,6 +7,7 @@ import static io.tapdb.tools.migrate.side.Bsons.number;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.backup.Sizes;
@@ -29,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -137,26 +137,22 @@ final class Survey {
   }
 
   private void lookAtTarget() {
-    Set<String> databases =
-        shapes.stream()
-            .map(each -> each.name().database())
-            .collect(Collectors.toCollection(TreeSet::new));
-    route.atTarget().in(databases).stream()
-        .filter(route.atTarget()::hasData)
-        .forEach(
-            each ->
-                obstacle(
-                    each.name(),
-                    "the target has data in it; drop it there, or choose others with --ns"));
-    for (Move other : Ledger.moves(route.target())) {
-      Set<String> taken =
-          other.isSwitched()
-              ? Set.of()
-              : new Ledger(route.target(), other.id())
-                  .copies().stream().map(Copy::key).collect(Collectors.toSet());
-      if (other.origin().matches(route.origin().identity())
-          && shapes.stream().map(Shape::key).anyMatch(taken::contains)) {
-        obstacle("", "a move with other --ns has some of this; leave --ns out to go on with it");
+    Set<Namespace> names = shapes.stream().map(Shape::name).collect(Collectors.toSet());
+    Set<String> taken =
+        Ledger.moves(route.target()).stream()
+            .filter(other -> !other.isSwitched())
+            .flatMap(other -> new Ledger(route.target(), other.id()).copies().stream())
+            .map(Copy::targetKey)
+            .collect(Collectors.toSet());
+    for (Shape present :
+        route.atTarget().in(names.stream().map(Namespace::database).collect(Collectors.toSet()))) {
+      if (taken.contains(present.key())) {
+        obstacle(present.name(), "it belongs to a move from another origin or with other --ns");
+      } else if (route.atTarget().hasData(present)) {
+        obstacle(
+            present.name(), "the target has data in it; drop it there, or choose others with --ns");
+      } else if (names.contains(present.name())) {
+        remark(present.name(), "the target's definition is replaced by that of the origin");
       }
     }
   }

@@ -4,9 +4,18 @@ package io.tapdb.tools.migrate;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
+import io.tapdb.document.Namespace;
+import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.migrate.feed.Batch;
+import io.tapdb.tools.migrate.feed.Change;
+import io.tapdb.tools.migrate.feed.Feed;
+import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Side;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The block of users' writes on one side. */
+/** Blocks and notices the writes of users on one side. */
 record UserWrites(Side side) {
   /** MongoDB waits for open transactions, and holds all other writes back meanwhile. */
   private static final int BLOCK_MILLIS = 2000;
@@ -41,6 +50,39 @@ record UserWrites(Side side) {
                             "maxTimeMS",
                             isBlocked && !side.server().isSharded() ? BLOCK_MILLIS : null)))
             .isEmpty();
+  }
+
+  /** Tells the changes of applications from deletes by age, as far as that can be done. */
+  static Predicate<Batch> inBatchOf(Route route) {
+    Set<Namespace> expiring =
+        route.atOrigin().all().stream()
+            .filter(Shape::expires)
+            .map(Shape::name)
+            .collect(Collectors.toSet());
+    return batch ->
+        batch != null
+            && batch.changes().stream()
+                .anyMatch(
+                    change ->
+                        change.kind() != Change.Kind.DELETE || !expiring.contains(change.name()));
+  }
+
+  /** Whether the origin has had any since a timestamp. */
+  static boolean happenedAfter(Route route, long time) {
+    Predicate<Batch> hasWrites = inBatchOf(route);
+    long now = route.origin().now();
+    try (Feed feed = route.feed(time)) {
+      feed.hurry(now);
+      long seen = time;
+      while (seen < now) {
+        Batch batch = feed.poll(100);
+        if (hasWrites.test(batch)) {
+          return true;
+        }
+        seen = batch == null ? seen : batch.end();
+      }
+    }
+    return false;
   }
 
   String howToLift() {

@@ -2,10 +2,7 @@
 package io.tapdb.tools.migrate;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.Namespace;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.feed.Batch;
-import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
@@ -13,8 +10,7 @@ import io.tapdb.tools.migrate.state.Copy;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * Turns a finished move round. Both sides were equal at a known moment, so nothing is copied.
@@ -64,19 +60,10 @@ record WayBack(Route route, Move forward, Report report) {
             + route.target()
             + ", which is lifted at the first write on "
             + route.origin());
-    Set<Namespace> expiring =
-        route.atOrigin().all().stream()
-            .filter(Shape::expires)
-            .map(Shape::name)
-            .collect(Collectors.toSet());
-    try (Feed feed = route.feed(Math.max(forward.switched(), forward.ended()))) {
+    Predicate<Batch> hasWrites = UserWrites.inBatchOf(route);
+    try (Feed feed = route.feed(forward.ended())) {
       while (!store(copies)) {
-        Batch batch = feed.poll(500);
-        if (batch != null
-            && batch.changes().stream()
-                .anyMatch(
-                    change ->
-                        change.kind() != Change.Kind.DELETE || !expiring.contains(change.name()))) {
+        if (hasWrites.test(feed.poll(500))) {
           return false;
         }
       }

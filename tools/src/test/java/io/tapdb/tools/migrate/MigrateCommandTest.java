@@ -163,6 +163,36 @@ class MigrateCommandTest {
   }
 
   @Test
+  void aTrialNeitherOpensTheWayBackNorCountsOnceTheOriginHasChanged() {
+    origin.client().ok("{insert: 'trial', documents: [{}]}");
+    origin.client().ok("{create: 'stays'}");
+    try (Side from = new Side("--from", uri(origin));
+        Side to = new Side("--to", uri(target))) {
+      // as a killed finish leaves it
+      begin(from, to, "test.trial").set(Ledger.Mark.BLOCKING, true);
+      assertThat(new UserWrites(from).block()).isTrue();
+    }
+    Tool.ok(line("finish --ns test.trial"));
+    Tool.ok(line("finish --ns test.trial"));
+    assertThat(
+            Tool.fails(
+                1,
+                "migrate",
+                "run",
+                "--restart",
+                "--ns",
+                "test.trial",
+                "--from",
+                uri(target),
+                "--to",
+                uri(origin)))
+        .contains("the target has data");
+
+    origin.client().ok("{insert: 'trial', documents: [{}]}");
+    assertThat(Tool.fails(1, line("finish --ns test.trial"))).contains("written to since");
+  }
+
+  @Test
   void aDifferenceStopsTheFinishUntilItsCollectionIsCopiedAgain() {
     origin.client().ok("{insert: 'hurt', documents: [{_id: 1}, {_id: 'b'}]}");
     try (Side from = new Side("--from", uri(origin));

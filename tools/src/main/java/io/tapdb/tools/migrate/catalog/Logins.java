@@ -8,6 +8,7 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Key;
 import io.tapdb.tools.migrate.side.Session;
@@ -111,55 +112,58 @@ public final class Logins {
     return value.isDocument() ? essence(value.doc()) : new Key(value);
   }
 
-  /** Makes the claimed ones equal to the origin's, the way that {@code mongorestore} does. */
-  public void carry(Set<String> claimed) {
+  /**
+   * Makes the claimed ones equal to the origin's, the way that {@code mongorestore} does.
+   *
+   * @param move its id, which keeps it apart from other moves into the same target
+   */
+  public void carry(Set<String> claimed, String move) {
     Map<String, Doc> all = new TreeMap<>(present);
-    Set<String> databases = new TreeSet<>();
+    // only a merge that replaces all of a database can change or drop one
+    Map<String, Boolean> replaces = new TreeMap<>();
     for (String name : claimed.stream().filter(this::differs).toList()) {
       Doc old = all.remove(name);
       Doc next = wanted.get(name);
-      databases.add(text(next == null ? old : next, "db"));
+      replaces.merge(text(next == null ? old : next, "db"), old != null, Boolean::logicalOr);
       if (next != null) {
         all.put(name, next);
       }
     }
-    if (databases.isEmpty()) {
+    if (replaces.isEmpty()) {
       return;
     }
     try (Session session = target.session()) {
-      dropStaged();
+      dropStaged(move);
       for (String kind : KINDS) {
-        session.write("admin", doc("create", staged(kind).collection()));
+        session.write("admin", doc("create", staged(move, kind).collection()));
         session.insert(
-            staged(kind),
+            staged(move, kind),
             all.keySet().stream().filter(name -> name.startsWith(kind)).map(all::get).toList());
       }
-      session.write(
-          "admin",
+      Doc merge =
           doc(
               "_mergeAuthzCollections",
               1,
               "tempUsersCollection",
-              staged("user").toString(),
+              staged(move, "user").toString(),
               "tempRolesCollection",
-              staged("role").toString(),
-              "db",
-              databases.size() == 1 ? databases.iterator().next() : "",
-              "drop",
-              true));
+              staged(move, "role").toString());
+      replaces.forEach(
+          (database, drop) ->
+              session.write("admin", Bsons.with(merge, "db", database, "drop", drop)));
     } finally {
-      dropStaged();
+      dropStaged(move);
     }
   }
 
-  private static Namespace staged(String kind) {
-    return new Namespace("admin", Scope.STATE + "." + kind + "s");
+  private static Namespace staged(String move, String kind) {
+    return new Namespace("admin", Scope.STATE + "." + move + "." + kind + "s");
   }
 
   /** Drops the collections through which they travel, which a killed tool may have left. */
-  public void dropStaged() {
-    KINDS.forEach(
-        kind ->
-            Side.ifAllowed(() -> target.write("admin", doc("drop", staged(kind).collection()))));
+  public void dropStaged(String move) {
+    for (String kind : KINDS) {
+      Side.ifAllowed(() -> target.write("admin", doc("drop", staged(move, kind).collection())));
+    }
   }
 }

@@ -43,6 +43,9 @@ public final class Feed implements AutoCloseable {
   private volatile boolean isClosed;
   private volatile long awaited;
 
+  /** The weight of the last batch, which its reader holds until it asks for the next. */
+  private int inUse;
+
   /** Begins to read. */
   public Feed(Side origin, Sight sight, Scope scope, long after) {
     this.origin = origin;
@@ -54,6 +57,8 @@ public final class Feed implements AutoCloseable {
 
   /** The next changes, or null if none come in that time. After a failure the feed is of no use. */
   public Batch poll(long millis) {
+    room.release(inUse);
+    inUse = 0;
     Batch next;
     try {
       next = ready.poll(millis, TimeUnit.MILLISECONDS);
@@ -73,7 +78,7 @@ public final class Feed implements AutoCloseable {
     while (true) {
       changes.addAll(next.changes());
       bytes += next.bytes();
-      room.release(weight(next));
+      inUse += weight(next);
       if (ready.isEmpty() || bytes + ready.element().bytes() > Batcher.USUAL_BYTES) {
         return new Batch(changes, next.end());
       }

@@ -105,5 +105,6 @@ record Copier(Route route, Lease lease, Crew crew) {
     each.bytes.addAndGet(bytes);
     each.documents.addAndGet(documents.size());
     crew.pay(bytes);
+    lease.require();
   }
 }

@@ -175,7 +175,7 @@ public final class Mover implements Pace, AutoCloseable {
       lease.saveLogins(claimed);
       logins = claimed;
     }
-    both.carry(claimed);
+    both.carry(claimed, lease.ledger().id());
   }
 
   /** Brings up to date all that the feed does not show; the next steps complete that. */

@@ -60,6 +60,7 @@ public final class Lease implements AutoCloseable {
   private final ScheduledExecutorService heart = Waits.threads("lease", 1);
   private volatile Progress progress;
   private volatile boolean mustYield;
+  private volatile long confirmedAt = Waits.millis();
   private long commits;
 
   /** One that is not held yet. */
@@ -132,6 +133,7 @@ public final class Lease implements AutoCloseable {
   }
 
   private void sendBeat() {
+    long sentAt = Waits.millis();
     try {
       Doc command =
           doc(
@@ -145,6 +147,7 @@ public final class Lease implements AutoCloseable {
               doc("w", 1));
       Doc held = part(ledger.target().run(Scope.STATE, command), "value");
       mustYield = held.isEmpty() || isSet(held, "wanted");
+      confirmedAt = sentAt;
     } catch (Failure unreachable) {
       // the work itself meets the same failure, and reports it
     }
@@ -161,6 +164,10 @@ public final class Lease implements AutoCloseable {
 
   /** Throws {@link Lost} if this process has to give way. */
   public void require() {
+    // a process that stood still may have been replaced
+    if (Waits.millis() - confirmedAt > EXPIRY_MILLIS / 2) {
+      sendBeat();
+    }
     if (mustYield) {
       throw new Lost();
     }

@@ -2,6 +2,7 @@
 package io.tapdb.tools.migrate.state;
 
 import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.isSet;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
@@ -61,6 +62,24 @@ public record Ledger(Side target, String id) {
   public Move leaveUsersOut() {
     target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("users", false))));
     return move();
+  }
+
+  /** What a finish notes for the processes after it. */
+  public enum Mark {
+    /** It may have blocked the writes of the origin. */
+    BLOCKING,
+    /** The origin is to follow the target after the end. */
+    REVERSE
+  }
+
+  /** Sets or removes a mark. */
+  public void set(Mark mark, boolean value) {
+    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("marks." + mark, value))));
+  }
+
+  /** Whether a mark is set. */
+  public boolean has(Mark mark) {
+    return isSet(part(row(MOVES), "marks"), mark.name());
   }
 
   public List<Copy> copies() {

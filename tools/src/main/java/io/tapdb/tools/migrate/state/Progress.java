@@ -39,7 +39,7 @@ public record Progress(
             ? Phase.COPYING
             : Phase.valueOf(text(stored, "phase").toUpperCase(Locale.ROOT));
     return new Progress(
-        move.isSwitched() ? Phase.FINISHED : phase,
+        move.ended() != 0 ? Phase.FINISHED : phase,
         number(stored, "copiedBytes"),
         number(stored, "totalBytes"),
         number(stored, "copiedDocuments"),
