@@ -65,9 +65,13 @@ public final class Logins {
     return names;
   }
 
-  /** The names at the origin. */
+  /** The names at the origin, but for the tool's login at the target, which no restore replaces. */
   public Set<String> names() {
-    return wanted.keySet();
+    Doc login = Bsons.part(target.admin(doc("connectionStatus", 1)), "authInfo");
+    Set<String> names = new TreeSet<>(wanted.keySet());
+    Bsons.elements(login, "authenticatedUsers", Value::doc)
+        .forEach(each -> names.remove("user " + text(each, "db") + "." + text(each, "user")));
+    return names;
   }
 
   /** Remarks on those that the target had before, and keeps although the origin's differ. */

@@ -187,8 +187,8 @@ final class BatchWriter {
   }
 
   private void write(Session session, Shape shape, NetChanges.Writes writes) {
-    // MongoDB 4.4 deletes from a capped collection only by itself
-    boolean canDelete = !shape.isCapped() || route.target().server().major() >= 5;
+    // up to early releases of 5.0, MongoDB deletes from a capped collection only by itself
+    boolean canDelete = !shape.isCapped() || route.target().server().major() >= 6;
     if (canDelete) {
       session.delete(shape.name(), Pair.filters(writes.deletes()));
     }
