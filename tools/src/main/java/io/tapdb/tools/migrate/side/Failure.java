@@ -69,7 +69,14 @@ public final class Failure extends RuntimeException {
         || thrown instanceof MongoTimeoutException
         || thrown instanceof MongoConnectionPoolClearedException
         || thrown instanceof MongoServerUnavailableException) {
-      return of(ErrorCode.HOST_UNREACHABLE, what + ": " + thrown.getMessage());
+      return of(
+          ErrorCode.HOST_UNREACHABLE,
+          what
+              + ": "
+              + thrown
+                  .getMessage()
+                  .replaceFirst(
+                      "^Timed out .*? cluster state is", "no primary answers; the driver sees"));
     }
     if (thrown.getCause() instanceof MongoException cause) {
       return of(what, cause);
