@@ -20,6 +20,7 @@ import java.util.Map;
  */
 public record Adaptation(Server target, boolean hasEnded) {
   static final String EXPIRY = "expireAfterSeconds";
+  private static final int FIFTY_YEARS = 50 * 365 * 86_400;
 
   private static final List<String> LINKS = List.of("mirror", "sources", "writable");
   private static final List<String> GUARDS =
@@ -69,10 +70,17 @@ public record Adaptation(Server target, boolean hasEnded) {
     index.computeIfPresent("collation", Adaptation::withoutVersion);
     if (!hasEnded) {
       // every version can change the age of a TTL index at once, but none can remove it
-      index.replace(EXPIRY, Value.of(Integer.MAX_VALUE));
+      index.replace(EXPIRY, Value.of(longestAge(listed)));
       index.remove("prepareUnique");
     }
     return Bsons.of(index);
+  }
+
+  /** Older versions of MongoDB refuse an age that reaches back before 1970. */
+  private int longestAge(Doc index) {
+    return target.major() >= 7
+        ? Integer.MAX_VALUE
+        : Math.clamp(Bsons.number(index, EXPIRY), FIFTY_YEARS, Integer.MAX_VALUE);
   }
 
   private static Value withoutVersion(String field, Value collation) {
