@@ -7,6 +7,7 @@ import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.catalog.CollectionsBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
+import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.query.GrowthBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
@@ -56,6 +57,7 @@ import picocli.CommandLine.Option;
       WireBenchmark.class,
       AccessBenchmark.class,
       BackupBenchmark.class,
+      MigrateBenchmark.class,
       IdleBenchmark.class
     })
 public final class Bench {

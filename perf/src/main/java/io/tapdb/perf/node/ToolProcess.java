@@ -34,7 +34,12 @@ public final class ToolProcess implements AutoCloseable {
   public static ToolProcess start(Object... arguments) throws IOException {
     List<String> command = NodeUnderTest.command(NodeUnderTest.launcher(), arguments[0].toString());
     Stream.of(arguments).skip(1).map(String::valueOf).forEach(command::add);
-    return new ToolProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
+    return of(new ProcessBuilder(command));
+  }
+
+  /** Starts any command, such as a script that calls tools. */
+  public static ToolProcess of(ProcessBuilder command) throws IOException {
+    return new ToolProcess(command.redirectErrorStream(true).start());
   }
 
   /** Runs a tool to its end, which must be a success. */
@@ -85,6 +90,11 @@ public final class ToolProcess implements AutoCloseable {
     return lines.stream().anyMatch(line -> line.startsWith(beginning));
   }
 
+  /** Whether it has ended, and {@link #lines} is complete. */
+  public boolean hasSaidAll() {
+    return !isAlive() && !reader.isAlive();
+  }
+
   /** From the start of the process to its end. */
   public double seconds() {
     return seconds;
@@ -99,7 +109,9 @@ public final class ToolProcess implements AutoCloseable {
   /** Kills it like {@code kill -9}, if it still runs. */
   @Override
   public void close() {
+    List<ProcessHandle> children = isAlive() ? process.descendants().toList() : List.of();
     process.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
     process.onExit().join();
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * An installation of MongoDB.
  *
- * @param mongod the server's program; {@code mongos} and the tools are beside it
+ * @param mongod the server's program; the router and the tools are beside it
  */
 public record MongoDb(Path mongod) implements Product {
   /** Why something that needs MongoDB is left out. */
