@@ -32,6 +32,15 @@ final class FlushFiles {
   /** Beyond so many tables, it is remembered only of those that get more than the edge's bytes. */
   private static final int MAX_ENDS = 4096;
 
+  /**
+   * How the earlier flushes of a table have ended.
+   *
+   * @param key the greatest known key
+   * @param compresses false if its last small file has hardly shrunk; trying in vain would be half
+   *     of the work for the large one
+   */
+  record End(byte[] key, boolean compresses) {}
+
   private record Held(byte[] key, byte[] value) {
     int bytes() {
       return key.length + (value == null ? 0 : value.length);
@@ -39,7 +48,7 @@ final class FlushFiles {
   }
 
   private final SstWriter files;
-  private final Map<Integer, byte[]> ends;
+  private final Map<Integer, End> ends;
   private int table = -1;
   private long tableBytes;
 
@@ -56,9 +65,9 @@ final class FlushFiles {
   /**
    * Prepares to write.
    *
-   * @param ends the greatest known key of each table flushed so far; updated here
+   * @param ends of each table flushed so far; updated here
    */
-  FlushFiles(SstWriter files, Map<Integer, byte[]> ends) {
+  FlushFiles(SstWriter files, Map<Integer, End> ends) {
     this.files = files;
     this.ends = ends;
   }
@@ -87,7 +96,7 @@ final class FlushFiles {
   private void begin(int next) {
     table = next;
     tableBytes = 0;
-    end = ends.get(next);
+    end = ends.containsKey(next) ? ends.get(next).key() : null;
     growsAtEnd = end == null;
   }
 
@@ -114,6 +123,9 @@ final class FlushFiles {
       growsAtEnd = tableBytes <= EDGE_BYTES;
       if (growsAtEnd) {
         files.endFile();
+        if (!ends.get(table).compresses()) {
+          files.skipCompression();
+        }
       }
     }
     tableBytes += oldest.bytes();
@@ -124,18 +136,27 @@ final class FlushFiles {
     if (held.isEmpty()) {
       return;
     }
-    if (growsAtEnd && tableBytes > 0) {
+    boolean hasOwnFile = growsAtEnd && tableBytes > 0;
+    if (hasOwnFile) {
+      files.endFile();
+    }
+    for (Held each : held) {
+      files.put(each.key(), each.value());
+    }
+    if (hasOwnFile) {
       files.endFile();
     }
     byte[] greatest = held.getLast().key();
     if (tableBytes > 0 || ends.size() < MAX_ENDS || ends.containsKey(table)) {
       ends.merge(
           table,
-          greatest.length > END_BYTES ? Arrays.copyOf(greatest, END_BYTES) : greatest,
-          (before, last) -> Arrays.compareUnsigned(before, last) > 0 ? before : last);
-    }
-    for (Held each : held) {
-      files.put(each.key(), each.value());
+          new End(
+              greatest.length > END_BYTES ? Arrays.copyOf(greatest, END_BYTES) : greatest,
+              !hasOwnFile || Tables.kind(table) != Tables.RECORDS || files.lastHasShrunk()),
+          (before, last) ->
+              Arrays.compareUnsigned(before.key(), last.key()) > 0
+                  ? new End(before.key(), true)
+                  : last);
     }
     held.clear();
     heldBytes = 0;

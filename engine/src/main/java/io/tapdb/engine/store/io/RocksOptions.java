@@ -20,6 +20,13 @@ import org.rocksdb.RocksDB;
  */
 final class RocksOptions implements AutoCloseable {
   private static final int BLOCK_BYTES = 16 * 1024;
+
+  /**
+   * A block that shrinks less is stored as it is. RocksDB asks for an eighth, but of packed columns
+   * only the headers shrink.
+   */
+  static final int MAX_COMPRESSED_PER_KIB = 944;
+
   private static final int BLOOM_BITS = 10;
 
   /**
@@ -112,9 +119,8 @@ final class RocksOptions implements AutoCloseable {
   private static Options parsed(long cacheBytes) {
     Properties settings = new Properties();
     settings.setProperty("bottommost_file_compaction_delay", REWRITE_AFTER);
-    // by default a block stays uncompressed unless it shrinks by an eighth; of columns, only the
-    // headers do
-    settings.setProperty("compression_opts", "{max_compressed_bytes_per_kb=992}");
+    settings.setProperty(
+        "compression_opts", "{max_compressed_bytes_per_kb=" + MAX_COMPRESSED_PER_KIB + "}");
     settings.setProperty("block_based_table_factory", tableSettings(cacheBytes));
     try (DBOptions database = new DBOptions();
         ColumnFamilyOptions family =

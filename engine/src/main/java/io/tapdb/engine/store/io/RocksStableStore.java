@@ -63,8 +63,8 @@ public final class RocksStableStore implements StableStore {
   /** Locked while the state changes, and while its files are linked for a checkpoint. */
   private final Object shape = new Object();
 
-  /** The greatest key of each table flushed since the start. */
-  private final Map<Integer, byte[]> ends = new HashMap<>();
+  /** Of each table flushed since the start. */
+  private final Map<Integer, FlushFiles.End> ends = new HashMap<>();
 
   /** Those of the current state; null while it changes. */
   private volatile DeadRanges dead = new DeadRanges();

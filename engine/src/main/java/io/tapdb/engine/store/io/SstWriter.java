@@ -4,6 +4,7 @@ package io.tapdb.engine.store.io;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
+import org.rocksdb.CompressionType;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
@@ -22,6 +23,11 @@ final class SstWriter implements AutoCloseable {
   private final List<String> written;
   private final EnvOptions environment = new EnvOptions();
   private SstFileWriter writer;
+
+  /** The options of a file that is not compressed, while one is written. */
+  private Options plain;
+
+  private boolean lastHasShrunk;
   private long bytes;
   private long earlierBytes;
 
@@ -57,7 +63,7 @@ final class SstWriter implements AutoCloseable {
     if (writer == null) {
       String name = names.get();
       written.add(name);
-      writer = new SstFileWriter(environment, options);
+      writer = new SstFileWriter(environment, plain == null ? options : plain);
       writer.open(name);
     }
     if (value == null) {
@@ -74,18 +80,37 @@ final class SstWriter implements AutoCloseable {
   void endFile() throws RocksDBException {
     if (writer != null) {
       writer.finish();
-      writer.close();
-      writer = null;
+      lastHasShrunk = writer.fileSize() * 1024 <= bytes * RocksOptions.MAX_COMPRESSED_PER_KIB;
+      closeFile();
       earlierBytes += bytes;
       bytes = 0;
     }
   }
 
-  @Override
-  public void close() {
+  /** Whether compression has paid in the file that was ended last. */
+  boolean lastHasShrunk() {
+    return lastHasShrunk;
+  }
+
+  /** Leaves the next file uncompressed; to be called between two. */
+  void skipCompression() {
+    plain = new Options(options).setCompressionType(CompressionType.NO_COMPRESSION);
+  }
+
+  private void closeFile() {
     if (writer != null) {
       writer.close();
+      writer = null;
     }
+    if (plain != null) {
+      plain.close();
+      plain = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    closeFile();
     environment.close();
   }
 }

@@ -27,7 +27,7 @@ class FlushFilesTest {
   @TempDir Path directory;
 
   private final RocksOptions options = new RocksOptions(1 << 20);
-  private final Map<Integer, byte[]> ends = new HashMap<>();
+  private final Map<Integer, FlushFiles.End> ends = new HashMap<>();
   private int files;
 
   @AfterEach
@@ -127,6 +127,6 @@ class FlushFilesTest {
       tables.finish();
     }
 
-    assertThat(ends.values()).allSatisfy(end -> assertThat(end).hasSizeBetween(8, 1000));
+    assertThat(ends.values()).allSatisfy(end -> assertThat(end.key()).hasSizeBetween(8, 1000));
   }
 }
