@@ -32,9 +32,15 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
   static final int FIRST_CHUNK = 16;
 
   private static final int CHUNK_DOCUMENTS = 10_000;
-  private static final long RANGE_BYTES = 16 << 20;
-  private static final int MAX_RANGES = 8;
-  private static final int SAMPLES_PER_RANGE = 16;
+  private static final long RANGE_BYTES = 4 << 20;
+
+  /**
+   * The threads take neighbouring ranges. The shorter those are, the less of its indexes the target
+   * changes at a time.
+   */
+  private static final int MAX_RANGES = 128;
+
+  private static final int SAMPLES_PER_RANGE = 4;
 
   /**
    * The beginning of a range.
