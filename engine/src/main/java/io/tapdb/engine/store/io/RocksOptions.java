@@ -25,7 +25,7 @@ final class RocksOptions implements AutoCloseable {
    * A block that shrinks less is stored as it is. RocksDB asks for an eighth, but of packed columns
    * only the headers shrink.
    */
-  static final int MAX_COMPRESSED_PER_KIB = 944;
+  private static final int MAX_COMPRESSED_PER_KIB = 944;
 
   private static final int BLOOM_BITS = 10;
 

@@ -80,14 +80,14 @@ final class SstWriter implements AutoCloseable {
   void endFile() throws RocksDBException {
     if (writer != null) {
       writer.finish();
-      lastHasShrunk = writer.fileSize() * 1024 <= bytes * RocksOptions.MAX_COMPRESSED_PER_KIB;
+      lastHasShrunk = writer.fileSize() <= bytes - bytes / 8;
       closeFile();
       earlierBytes += bytes;
       bytes = 0;
     }
   }
 
-  /** Whether compression has paid in the file that was ended last. */
+  /** Whether compression has saved an eighth of the file that was ended last. */
   boolean lastHasShrunk() {
     return lastHasShrunk;
   }
