@@ -16,6 +16,10 @@ final class DroppedTables {
   private static final byte[] NOTE = {'g'};
 
   private final List<Integer> full = new ArrayList<>();
+
+  /** Those for which the store is not ready yet, as they were flushed together. */
+  private final List<List<Integer>> waiting = new ArrayList<>();
+
   private final List<Integer> emptied = new ArrayList<>();
 
   /** The key of a table's marker, among the counters. */
@@ -48,12 +52,23 @@ final class DroppedTables {
 
   /** Deletes the content of the dropped tables; false if there is none. */
   boolean empty(StableStore base) throws IOException {
-    if (full.isEmpty()) {
+    if (!full.isEmpty()) {
+      waiting.add(List.copyOf(full));
+      full.clear();
+    }
+    List<List<Integer>> ready = new ArrayList<>();
+    for (List<Integer> batch : waiting) {
+      if (base.prepareDrop(batch)) {
+        ready.add(batch);
+      }
+    }
+    if (ready.isEmpty()) {
       return false;
     }
-    base.dropTables(full);
-    emptied.addAll(full);
-    full.clear();
+    List<Integer> tables = ready.stream().flatMap(List::stream).toList();
+    base.dropTables(tables);
+    emptied.addAll(tables);
+    waiting.removeAll(ready);
     return true;
   }
 }

@@ -73,6 +73,11 @@ final class SplitStore implements StableStore {
   }
 
   @Override
+  public boolean prepareDrop(List<Integer> tables) throws IOException {
+    return disk.prepareDrop(onDisk(tables));
+  }
+
+  @Override
   public void dropTables(List<Integer> tables) throws IOException {
     List<Integer> onDisk = onDisk(tables);
     if (!onDisk.isEmpty()) {

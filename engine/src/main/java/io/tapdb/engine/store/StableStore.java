@@ -47,6 +47,16 @@ public interface StableStore extends AutoCloseable {
     // most never delay a flush
   }
 
+  /**
+   * Says that only snapshots of earlier states read these tables. It is repeated until it returns
+   * true, and then {@link #dropTables} follows.
+   *
+   * @return false if dropping them costs much less once those snapshots are closed
+   */
+  default boolean prepareDrop(List<Integer> tables) throws IOException {
+    return true;
+  }
+
   /** Permanently deletes the content of these tables; earlier snapshots still see it. */
   void dropTables(List<Integer> tables) throws IOException;
 

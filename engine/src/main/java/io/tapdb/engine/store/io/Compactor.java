@@ -153,10 +153,7 @@ final class Compactor implements AutoCloseable {
 
   /** Null if nothing is worth it. A key that did not help is not followed again in this state. */
   private byte[] nextKey(byte[] followed) throws RocksDBException {
-    long oldestRead =
-        db.getLongProperty("rocksdb.num-snapshots") == 0
-            ? Long.MAX_VALUE
-            : db.getLongProperty("rocksdb.oldest-snapshot-sequence");
+    long oldestRead = Garbage.oldestRead(db);
     long dropped = droppedBytes.get();
     List<Long> state =
         List.of(db.getLongProperty("rocksdb.current-super-version-number"), oldestRead, dropped);

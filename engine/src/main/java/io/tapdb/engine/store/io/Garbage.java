@@ -55,6 +55,13 @@ final class Garbage {
     this.options = options;
   }
 
+  /** The sequence number of the oldest snapshot. */
+  static long oldestRead(RocksDB db) throws RocksDBException {
+    return db.getLongProperty("rocksdb.num-snapshots") == 0
+        ? Long.MAX_VALUE
+        : db.getLongProperty("rocksdb.oldest-snapshot-sequence");
+  }
+
   /**
    * The first key of a file that is worth a compaction, or null.
    *

@@ -59,6 +59,7 @@ public final class RocksStableStore implements StableStore {
   private final Garbage garbage;
   private final RocksGauges gauges;
   private final Compactor compactor;
+  private final LargeDrops largeDrops;
 
   /** Locked while the state changes, and while its files are linked for a checkpoint. */
   private final Object shape = new Object();
@@ -84,6 +85,7 @@ public final class RocksStableStore implements StableStore {
     this.gauges = new RocksGauges(db, garbage);
     this.pace = new FlushThrottle(gauges::filesAtLevel0);
     this.compactor = new Compactor(db, garbage);
+    this.largeDrops = new LargeDrops(db, gauges);
     byte[] stored = db.get(FLUSHED);
     this.flushed = stored == null ? OpTime.NULL : decode(stored);
   }
@@ -288,6 +290,11 @@ public final class RocksStableStore implements StableStore {
     } catch (RocksDBException failure) {
       throw RocksKeys.toMetadataIoException(failure);
     }
+  }
+
+  @Override
+  public boolean prepareDrop(List<Integer> tables) throws IOException {
+    return largeDrops.prepare(tables);
   }
 
   @Override

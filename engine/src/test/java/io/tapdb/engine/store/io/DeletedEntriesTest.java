@@ -259,4 +259,27 @@ class DeletedEntriesTest {
 
     assertThat(fileBytes()).isLessThan(once + ALMOST_NOTHING);
   }
+
+  @Test
+  void theFilesOfALargeTableGoWholeOnceNoEarlierSnapshotIsOpen() throws IOException {
+    FlushRows rows = new FlushRows();
+    for (long id = 0; id < 40; id++) {
+      byte[] value = new byte[1 << 20];
+      random.nextBytes(value);
+      rows.put(TABLE, Tables.recordKey(id), value);
+    }
+    store.flush(rows, new OpTime(++flushes, 1));
+    try (StableSnapshot history = store.snapshot()) {
+      write(OTHER, 0, 10, true);
+      assertThat(store.prepareDrop(List.of(TABLE))).isFalse();
+      assertThat(store.prepareDrop(List.of(OTHER))).as("a small one").isTrue();
+      assertThat(ids(history, KeyRange.ALL, false)).hasSize(40);
+    }
+
+    try (StableSnapshot now = store.snapshot()) {
+      assertThat(store.prepareDrop(List.of(TABLE))).isTrue();
+      assertThat(fileBytes()).isLessThan(ALMOST_NOTHING);
+      assertThat(now.get(OTHER, Tables.recordKey(0))).isNotNull();
+    }
+  }
 }
