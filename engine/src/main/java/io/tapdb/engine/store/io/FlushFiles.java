@@ -140,9 +140,7 @@ final class FlushFiles {
     if (hasOwnFile) {
       files.endFile();
     }
-    for (Held each : held) {
-      files.put(each.key(), each.value());
-    }
+    writeHeld();
     if (hasOwnFile) {
       files.endFile();
     }
@@ -160,6 +158,22 @@ final class FlushFiles {
     }
     held.clear();
     heldBytes = 0;
+  }
+
+  /**
+   * The index of large documents adds too little for the small files, but enough to keep its new
+   * keys apart from those that overlap.
+   */
+  private void writeHeld() throws RocksDBException {
+    long left = heldBytes;
+    for (Held each : held) {
+      if (end != null && left >= EDGE_BYTES / 4 && Arrays.compareUnsigned(each.key(), end) > 0) {
+        end = null;
+        files.endFile();
+      }
+      files.put(each.key(), each.value());
+      left -= each.bytes();
+    }
   }
 
   /** Ends and fsyncs all files. */

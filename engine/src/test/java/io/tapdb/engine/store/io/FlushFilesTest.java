@@ -93,7 +93,13 @@ class FlushFilesTest {
   @Test
   void aSmallFlushIsOneFile() throws RocksDBException {
     flush(0, 1000, 1);
-    assertThat(flush(990, 1050, 1)).containsExactly(60);
+    assertThat(flush(990, 1020, 1)).containsExactly(30);
+  }
+
+  @Test
+  void someNewKeysAreKeptApartFromThoseThatOverlap() throws RocksDBException {
+    flush(0, 1000, 1);
+    assertThat(flush(990, 1050, 1)).containsExactly(10, 50);
   }
 
   @Test

@@ -38,7 +38,7 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
    * The threads take neighbouring ranges. The shorter those are, the less of its indexes the target
    * changes at a time.
    */
-  private static final int MAX_RANGES = 128;
+  private static final int MAX_RANGES = 256;
 
   private static final int SAMPLES_PER_RANGE = 4;
 
