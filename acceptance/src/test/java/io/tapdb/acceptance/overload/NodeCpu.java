@@ -31,11 +31,7 @@ final class NodeCpu {
     }
 
     Times max(Times other) {
-      return total() >= other.total() ? this : other;
-    }
-
-    long total() {
-      return working + collecting;
+      return new Times(Math.max(working, other.working), Math.max(collecting, other.collecting));
     }
   }
 
