@@ -30,7 +30,7 @@ public record Identity(String id, String set, List<String> hosts) {
 
   /** Whether both are the same cluster. */
   public boolean matches(Identity other) {
-    return id.isEmpty() || other.id.isEmpty()
+    return (id.isEmpty() || other.id.isEmpty())
         ? set.equals(other.set) && !Collections.disjoint(hosts, other.hosts)
         : id.equals(other.id);
   }
