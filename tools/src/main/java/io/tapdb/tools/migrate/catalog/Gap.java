@@ -82,7 +82,7 @@ public final class Gap {
         "capped",
         flag(options, "capped"),
         "clustered",
-        options.has("clusteredIndex") && !shape.isSeries() ? true : null,
+        (options.has("clusteredIndex") && !shape.isSeries()) ? true : null,
         "timeField",
         at(options, "timeseries", "timeField"),
         "metaField",
