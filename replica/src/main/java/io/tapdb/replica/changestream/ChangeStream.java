@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.driver.internal.command.Batch;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,7 +17,7 @@ import java.util.function.UnaryOperator;
  * The change stream of one client: the events in its scope after its own stages, and the place up
  * to which it has seen everything. At the end it waits for the next change in its scope.
  */
-public final class ChangeStream implements QueryCursor, Signal {
+public final class ChangeStream implements QueryCursor, Signal, Lagging {
   /** The overhead of an array element. */
   private static final int ELEMENT_BYTES = 12;
 
@@ -32,7 +33,8 @@ public final class ChangeStream implements QueryCursor, Signal {
   private final UnaryOperator<TokenForm> forms;
   private TokenForm form;
   private Doc place;
-  private boolean registered;
+  private volatile long reached;
+  private volatile boolean registered;
   private boolean endsAlone;
   private boolean isEndDue;
 
@@ -61,6 +63,7 @@ public final class ChangeStream implements QueryCursor, Signal {
     this.rows = rows;
     this.results = results;
     this.place = form.write(rows.place());
+    this.reached = rows.place().timestamp();
   }
 
   /** The form of the tokens in the last batch. */
@@ -106,7 +109,14 @@ public final class ChangeStream implements QueryCursor, Signal {
       place = event.get("_id").doc().detached();
       count++;
     }
+    reached = rows.place().timestamp();
     return count;
+  }
+
+  @Override
+  public long lagSeconds() {
+    // while it waits, it passes entries outside its scope without reading them
+    return registered ? 0 : Math.max(0, (tail.stable() >>> 32) - (reached >>> 32));
   }
 
   /** Finds the next event, if there is one. */

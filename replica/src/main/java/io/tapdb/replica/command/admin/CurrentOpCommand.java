@@ -13,6 +13,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.WriteLock;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Shows the operations in progress; other fields of the command are a filter. */
@@ -24,6 +25,8 @@ public final class CurrentOpCommand extends Command {
           .adminOnly()
           .withoutData()
           .build();
+
+  private static final Set<String> OPTIONS = Set.of("$ownOps", "$all", "$idleCursors");
 
   private final NodeData data;
   private final WriteLock writeLock;
@@ -48,13 +51,14 @@ public final class CurrentOpCommand extends Command {
     Arguments arguments = Arguments.lenient(command);
     boolean own = arguments.flag("$ownOps", false);
     boolean all = arguments.flag("$all", false);
+    boolean cursors = arguments.flag("$idleCursors", false);
     Predicate<Doc> filter = data.engine().reads().filter(filter(command), invocation.operation());
     DocWriter reply = new DocWriter(4096).openArray("inprog");
     List<Doc> shown =
         own && !invocation.identity().isLoggedIn()
             ? rows.of(invocation.connection())
             : rows.all(
-                new OperationRows.Wanted(all, false, true, own ? invocation.identity() : null));
+                new OperationRows.Wanted(all, cursors, true, own ? invocation.identity() : null));
     shown.stream().filter(filter).forEach(reply::add);
     reply.close();
     if (writeLock.count() > 0) {
@@ -71,7 +75,7 @@ public final class CurrentOpCommand extends Command {
     field.next();
     while (field.next()) {
       String name = field.name();
-      boolean own = name.equals("$ownOps") || name.equals("$all") || Arguments.isGeneric(name);
+      boolean own = OPTIONS.contains(name) || Arguments.isGeneric(name);
       if (!own) {
         filter.copy(field);
       }

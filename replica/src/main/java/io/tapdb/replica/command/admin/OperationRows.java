@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.session.SessionId;
+import io.tapdb.replica.changestream.Lagging;
 import io.tapdb.replica.command.SessionOwners;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.member.Membership;
@@ -241,6 +242,9 @@ public final class OperationRows {
         .put("noCursorTimeout", cursor.keeping().immortal())
         .put("tailable", cursor.cursor().isTailable())
         .put("awaitData", cursor.keeping().awaitsData());
+    if (cursor.cursor() instanceof Lagging stream) {
+      row.open("changeStream").put("lagSeconds", stream.lagSeconds()).close();
+    }
     TruncatedCommand.write("originatingCommand", cursor.keeping().request(), row);
     row.close();
   }

@@ -7,10 +7,12 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.driver.internal.command.Batch;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.changestream.ChangeStream;
+import io.tapdb.replica.changestream.Lagging;
 import io.tapdb.replica.changestream.ResumeToken;
 import io.tapdb.replica.changestream.Signal;
 
@@ -18,7 +20,7 @@ import io.tapdb.replica.changestream.Signal;
  * The cursor of a {@link NamedReader}. A request for more acknowledges what was sent before it, so
  * each event is delivered at least once.
  */
-public final class NamedStream implements QueryCursor, Signal {
+public final class NamedStream implements QueryCursor, Signal, Lagging {
   /** How often the place is stored while there are no events, so that old entries can go. */
   private static final long IDLE_NANOS = 60_000_000_000L;
 
@@ -118,6 +120,11 @@ public final class NamedStream implements QueryCursor, Signal {
   @Override
   public boolean isExhausted() {
     return live.isExhausted();
+  }
+
+  @Override
+  public long lagSeconds() {
+    return live.lagSeconds();
   }
 
   @Override

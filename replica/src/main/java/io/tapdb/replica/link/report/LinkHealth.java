@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.Member;
 import io.tapdb.engine.link.LinkState;
 import io.tapdb.replica.health.Finding;
+import io.tapdb.replica.health.Remedies;
 import io.tapdb.replica.link.run.LinkLabel;
 import io.tapdb.replica.link.run.LinkStatus;
 import io.tapdb.replica.link.run.Links;
@@ -72,7 +73,10 @@ public final class LinkHealth {
           new Finding(
               "linkStopped",
               subject + " is STOPPED" + why + "; " + label.startCommand() + " lets it go on",
-              facts.put("task", link.row().task() + 1).build()));
+              facts.put("task", link.row().task() + 1).build(),
+              label.kind().equals(LinkLabel.CLUSTER)
+                  ? Remedies.startClusterLink()
+                  : Remedies.startLink(label.target(), label.origin())));
     } else if (link.state() == LinkState.ENABLED && !link.error().isEmpty()) {
       into.add(new Finding("linkWaits", subject + " waits: " + link.error(), facts.build()));
     }

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.health;
+
+import io.tapdb.document.Printable;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+
+/**
+ * The line to type for a finding: in a terminal if it begins with {@code tapdb}, otherwise in the
+ * shell. What ends by itself has none, and none gives up acknowledged writes.
+ */
+public final class Remedies {
+  private Remedies() {}
+
+  /** The line for a finding; empty if there is none. */
+  static String of(String problem, Doc facts) {
+    return switch (problem) {
+      case "notInitiated" -> "rs.initiate()";
+      case "memberDown", "onlyReplicaDown" -> start(facts.get("host"), "");
+      case "noPrimaryNoMajority" -> start(facts.get("hosts").doc().get("0"), "");
+      case "memberTooOld" -> start(facts.get("host"), ", after an upgrade");
+      case "parameterDiffers" ->
+          start(facts.get("host"), " and the same " + facts.get("parameter").string());
+      case "tooStale" -> "tapdb start OPTIONS  # this member, with its data directory emptied";
+      case "accessControlOff" -> "tapdb start OPTIONS --auth --keyFile FILE  # each member";
+      case "removed" -> "rs.add(\"HOST:PORT\")  // this node, on the primary";
+      case "replicasMissing" ->
+          facts.get("spares").int32() > 0 ? "" : "rs.add(\"HOST:PORT\")  // a new node";
+      case "spareWaits" ->
+          "rs.remove(" + Json.write(facts.get("host")) + ")  // only if it is lost for good";
+      case "maintenance" -> admin("replSetMaintenance: false") + "  // on this member";
+      case "frozen" -> admin("replSetFreeze: 0") + "  // on this member";
+      case "fsyncLocked" -> admin("fsyncUnlock: 1") + "  // on this member";
+      case "shortOfRoom" -> "db.COLLECTION.deleteMany(FILTER)  // or give the member more room";
+      case "usersDamaged" -> admin("repairUsersAndRoles: 1");
+      default -> "";
+    };
+  }
+
+  /** Starts the link between clusters. */
+  public static String startClusterLink() {
+    return admin("startClusterReplication: 1");
+  }
+
+  /** Starts a mirror or a source. */
+  public static String startLink(String target, String origin) {
+    return admin(
+        "startReplication: "
+            + Json.write(Value.of(target))
+            + ", from: "
+            + Json.write(Value.of(origin)));
+  }
+
+  private static String admin(String fields) {
+    return "db.adminCommand({" + fields + "})";
+  }
+
+  private static String start(Value host, String more) {
+    return "tapdb start OPTIONS  # "
+        + Printable.name(host.string())
+        + ", with its usual options"
+        + more;
+  }
+}
