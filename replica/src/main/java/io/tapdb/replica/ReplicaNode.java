@@ -13,6 +13,7 @@ import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
+import io.tapdb.replica.health.Readiness;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.job.Jobs;
@@ -66,6 +67,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final CommandTable commands;
   private final Dispatcher dispatcher;
   private final Housekeeping housekeeping;
+  private final Readiness readiness = new Readiness();
 
   private ReplicaNode(
       NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules) {
@@ -217,6 +219,14 @@ public final class ReplicaNode implements AutoCloseable {
   /** Present if other machines can use the node without a login. */
   public Optional<Exposure> exposure() {
     return context.exposure();
+  }
+
+  /** Whether it can serve and is not leaving; never waits for a worker or the disk. */
+  public boolean isReady() {
+    Membership member = context.member();
+    return !context.shutdownState().hasBegun()
+        && (!member.isInSet()
+            || readiness.check(member.view().core(), member.progress().own().applied()));
   }
 
   /** The parameters of the node. */

@@ -11,8 +11,6 @@ import io.tapdb.server.config.MemoryPlan;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.Rotation;
 import io.tapdb.server.log.ServerLog;
-import io.tapdb.server.metrics.MetricsEndpoint;
-import io.tapdb.server.metrics.ScrapeLogin;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.process.NodeProcess;
 import io.tapdb.server.process.Version;
@@ -44,9 +42,7 @@ import picocli.CommandLine.Spec;
     version = "tapdb " + Version.TEXT,
     sortOptions = false)
 final class StartCommand implements Callable<Integer> {
-  private static final int LOG_METRICS = 7310071;
   private static final int LOG_WITHOUT_EFFECT = 7310072;
-  private static final long NO_METRICS = -1;
   private static final double MAX_RETENTION_HOURS = 1e6;
 
   @Spec private CommandSpec spec;
@@ -145,6 +141,12 @@ final class StartCommand implements Callable<Integer> {
   private Path config;
 
   @Option(
+      names = "--httpPort",
+      paramLabel = "N",
+      description = "serves the console, /live, /ready and /metrics there; 0 picks any free port")
+  private Integer httpPort;
+
+  @Option(
       names = "--metricsPort",
       paramLabel = "N",
       description = "serves GET /metrics for Prometheus there; 0 picks any free port")
@@ -165,6 +167,8 @@ final class StartCommand implements Callable<Integer> {
     try {
       file = config == null ? file : ConfigFile.read(config);
       ServerOptions options = options(file.options());
+      HttpPorts http = httpPorts(file.options());
+      http.check(options);
       AuditOptions.Wanted audited = audit.wanted(file.options()).orElse(null);
       ServerLog log = ServerLog.open(options.logFile(), rotation(file.options().get("logRotate")));
       if (audited != null) {
@@ -176,7 +180,7 @@ final class StartCommand implements Callable<Integer> {
           NodeProcess.start(options, spec.commandLine().getParseResult().originalArgs(), log);
       end.setNode(process);
       process.watchHeap();
-      serveMetrics(process, file.options(), log);
+      http.open(process, options, log);
       if (log.isToFile()) {
         System.out.println(log.lastLine(NodeProcess.READY));
       }
@@ -208,24 +212,11 @@ final class StartCommand implements Callable<Integer> {
     }
   }
 
-  /** Never closed: it ends with the process, so that a scraper notices when the node is gone. */
-  private void serveMetrics(NodeProcess process, Map<String, String> file, ServerLog log)
-      throws IOException {
-    long wanted = number("--metricsPort", metricsPort, file.get("metricsPort"), NO_METRICS, 65_535);
-    if (wanted == NO_METRICS) {
-      return;
-    }
-    MetricsEndpoint endpoint =
-        MetricsEndpoint.start(
-            process.node().dispatcher(),
-            process.addresses().withPort((int) wanted),
-            process.security().forMetrics(),
-            new ScrapeLogin(process.node().dispatcher(), process.node().access()));
-    log.info(
-        NodeLog.Component.CONTROL,
-        LOG_METRICS,
-        "Answering scrapes of metrics",
-        new DocWriter().put("port", endpoint.port()));
+  private HttpPorts httpPorts(Map<String, String> file) {
+    return new HttpPorts(
+        (int) number("--httpPort", httpPort, file.get("httpPort"), HttpPorts.NONE, 65_535),
+        (int)
+            number("--metricsPort", metricsPort, file.get("metricsPort"), HttpPorts.NONE, 65_535));
   }
 
   /** Explains in one line why a node could not start. */

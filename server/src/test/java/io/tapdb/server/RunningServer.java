@@ -10,6 +10,7 @@ import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.process.NodeProcess;
+import io.tapdb.server.security.NodeSecurity;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,6 +95,10 @@ public final class RunningServer implements AutoCloseable {
 
   public int port() {
     return process.port();
+  }
+
+  public NodeSecurity security() {
+    return process.security();
   }
 
   public ReplicaNode node() {

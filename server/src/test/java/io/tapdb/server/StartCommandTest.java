@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +104,16 @@ class StartCommandTest {
     }
     String yaml = "auditLog:\n  destination: console\n  format: BSON\n  filter: {atype: logout}\n";
     assertThat(refused("--dbpath", dbpath(), "--config", config(yaml))).contains("only be JSON");
+  }
+
+  @Test
+  void aTakenPortForHttpChangesNothing() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String file = config("http:\n  port: " + taken.getLocalPort() + "\n");
+      assertThat(refused("--dbpath", dbpath(), "--config", file)).contains("another --httpPort");
+    }
+    assertThat(refused("--dbpath", dbpath(), "--port", "7", "--httpPort", "7")).contains("both 7");
+    assertThat(Path.of(dbpath())).doesNotExist();
   }
 
   @Test

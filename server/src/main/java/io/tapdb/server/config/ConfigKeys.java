@@ -42,6 +42,7 @@ final class ConfigKeys {
           Map.entry("auditLog.format", "auditFormat"),
           Map.entry(AUDIT_FILTER, "auditFilter"),
           Map.entry("security.redactClientLogData", PARAMETER + "redactClientLogData"),
+          Map.entry("http.port", "httpPort"),
           Map.entry("metrics.port", "metricsPort"));
 
   /** Keys whose behaviour is fixed in TapDB, with the only value that is accepted. */

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.metrics;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsExchange;
-import io.micrometer.core.instrument.MeterRegistry;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -13,179 +11,60 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.tapdb.replica.port.Connection;
-import io.tapdb.replica.port.Dispatcher;
-import io.tapdb.server.port.PortListener;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.net.BindException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.server.http.HttpLogins;
+import io.tapdb.server.http.LocalCommands;
+import io.tapdb.server.http.Request;
+import io.tapdb.server.http.Response;
 
-/** Serves {@code GET /metrics} in Prometheus' text format. */
-public final class MetricsEndpoint implements AutoCloseable {
-  private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
-  private static final int OK = 200;
-  private static final int NOT_ALLOWED = 405;
-  private static final int NO_BODY = -1;
+/** Answers scrapes in Prometheus' text format, for those who may run {@code serverStatus}. */
+public final class MetricsEndpoint {
+  private static final String TEXT = "text/plain; version=0.0.4";
+  private static final Doc STATUS =
+      Json.parse("{serverStatus: 1, all: true, mirroredReads: 1, oplog: 1}");
 
-  /** This many requests may stall before others have to wait for their timeout. */
-  private static final int THREADS = 16;
+  private final HttpLogins logins;
+  private final NodeMetrics figures = new NodeMetrics();
 
-  static {
-    // seconds to receive a request and to send its response; by default there is no limit
-    for (String limit : List.of("maxReqTime", "maxRspTime")) {
-      String property = "sun.net.httpserver." + limit;
-      if (System.getProperty(property) == null) {
-        System.setProperty(property, "5");
-      }
+  /** Made for the first scrape, so that a node that only serves probes does not pay for it. */
+  private PrometheusMeterRegistry registry;
+
+  public MetricsEndpoint(HttpLogins logins) {
+    this.logins = logins;
+  }
+
+  /** Answers one scrape. */
+  public Response answer(Request request) {
+    Doc status = logins.runAsSender(request, "admin", STATUS);
+    if (LocalCommands.hasCode(status, ErrorCode.AUTHENTICATION_FAILED)) {
+      return new Response(HttpResponseStatus.UNAUTHORIZED, TEXT, new byte[0])
+          .with("WWW-Authenticate", "Basic realm=\"TapDB\", charset=\"UTF-8\"");
     }
-  }
-
-  private final PrometheusMeterRegistry registry =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final NodeMetrics figures;
-  private final List<HttpServer> servers = new ArrayList<>();
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().name("metrics-", 1).daemon().factory());
-
-  private final Optional<MetricsTls> tls;
-  private final Guard guard;
-
-  /** Decides who may scrape. */
-  @FunctionalInterface
-  public interface Guard {
-    /**
-     * The HTTP status for a request: 200, 401 or 403.
-     *
-     * @param connection its addresses and certificate
-     * @param authorization its header of that name, or null
-     */
-    int status(Connection connection, String authorization);
-  }
-
-  private MetricsEndpoint(Dispatcher dispatcher, Optional<MetricsTls> tls, Guard guard) {
-    this.tls = tls;
-    this.guard = guard;
-    this.figures = new NodeMetrics(new StatusSource(dispatcher));
-    figures.bindTo(registry);
-    bindProcess(registry);
-    threads.allowCoreThreadTimeOut(true);
-  }
-
-  private void listen(InetSocketAddress address) throws IOException {
-    HttpServer server;
-    try {
-      server = tls.isPresent() ? tls.get().server(address) : HttpServer.create(address, 0);
-    } catch (BindException taken) {
-      throw new IOException(
-          "cannot listen on "
-              + address.getHostString()
-              + ":"
-              + address.getPort()
-              + " for metrics: "
-              + taken.getMessage()
-              + "; give another --metricsPort",
-          taken);
+    if (LocalCommands.hasCode(status, ErrorCode.UNAUTHORIZED)) {
+      return new Response(HttpResponseStatus.FORBIDDEN, TEXT, new byte[0]);
     }
-    server.setExecutor(threads);
-    server.createContext("/metrics", this::answer);
-    server.start();
-    servers.add(server);
+    // a node that does not answer still shows the metrics of its process
+    return logins.allows(request, Action.SERVER_STATUS)
+        ? new Response(HttpResponseStatus.OK, TEXT, scrape(status))
+        : Response.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the login could not be checked");
   }
 
-  private static void bindProcess(MeterRegistry registry) {
-    new ClassLoaderMetrics().bindTo(registry);
-    new JvmMemoryMetrics().bindTo(registry);
-    new JvmThreadMetrics().bindTo(registry);
-    new ProcessorMetrics().bindTo(registry);
-    new FileDescriptorMetrics().bindTo(registry);
-    new UptimeMetrics().bindTo(registry);
-  }
-
-  /**
-   * Starts to serve.
-   *
-   * @param dispatcher of the node
-   * @param addresses to listen on, all with the same port; 0 picks any free one
-   * @param tls if present, nothing but HTTPS is served
-   * @throws IOException if the port is in use
-   */
-  public static MetricsEndpoint start(
-      Dispatcher dispatcher,
-      List<InetSocketAddress> addresses,
-      Optional<MetricsTls> tls,
-      Guard guard)
-      throws IOException {
-    MetricsEndpoint endpoint = new MetricsEndpoint(dispatcher, tls, guard);
-    for (InetSocketAddress each : addresses) {
-      int port = endpoint.servers.isEmpty() ? each.getPort() : endpoint.port();
-      endpoint.listen(new InetSocketAddress(each.getAddress(), port));
+  private synchronized byte[] scrape(Doc status) {
+    if (registry == null) {
+      registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+      figures.bindTo(registry);
+      new ClassLoaderMetrics().bindTo(registry);
+      new JvmMemoryMetrics().bindTo(registry);
+      new JvmThreadMetrics().bindTo(registry);
+      new ProcessorMetrics().bindTo(registry);
+      new FileDescriptorMetrics().bindTo(registry);
+      new UptimeMetrics().bindTo(registry);
     }
-    return endpoint;
-  }
-
-  public int port() {
-    return servers.getFirst().getAddress().getPort();
-  }
-
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      if (!exchange.getRequestMethod().equals("GET")) {
-        exchange.sendResponseHeaders(NOT_ALLOWED, NO_BODY);
-        return;
-      }
-      int status =
-          guard.status(
-              connection(exchange), exchange.getRequestHeaders().getFirst("Authorization"));
-      if (status != OK) {
-        exchange
-            .getResponseHeaders()
-            .set("WWW-Authenticate", "Basic realm=\"TapDB\", charset=\"UTF-8\"");
-        exchange.sendResponseHeaders(status, NO_BODY);
-        return;
-      }
-      byte[] body = scrape();
-      exchange.getResponseHeaders().set("Content-Type", TEXT);
-      exchange.sendResponseHeaders(OK, body.length);
-      try (OutputStream out = exchange.getResponseBody()) {
-        out.write(body);
-      }
-    }
-  }
-
-  private Connection connection(HttpExchange exchange) {
-    Connection connection =
-        new Connection(Connection.UNNUMBERED, PortListener.address(exchange.getRemoteAddress()));
-    connection.local(PortListener.address(exchange.getLocalAddress()));
-    if (exchange instanceof HttpsExchange encrypted) {
-      connection.certificate(tls.orElseThrow().validPeer().apply(encrypted.getSSLSession()));
-    }
-    return connection;
-  }
-
-  /** One scrape at a time, because each takes a new snapshot. */
-  private synchronized byte[] scrape() {
-    figures.refresh();
-    return registry.scrape(TEXT).getBytes(StandardCharsets.UTF_8);
-  }
-
-  @Override
-  public void close() {
-    servers.forEach(server -> server.stop(0));
-    threads.shutdownNow();
-    registry.close();
+    figures.update(status);
+    return registry.scrape(TEXT).getBytes(UTF_8);
   }
 }

@@ -14,17 +14,12 @@ import io.tapdb.document.bson.Value;
  * with each other and with that command.
  */
 final class NodeMetrics implements MeterBinder {
-  private final StatusSource source;
   private volatile Doc status = Doc.EMPTY;
   private volatile LinkMetrics links;
 
-  NodeMetrics(StatusSource source) {
-    this.source = source;
-  }
-
-  /** Takes a new snapshot. */
-  void refresh() {
-    status = source.ask();
+  /** Takes a new reply. */
+  void update(Doc reply) {
+    status = reply;
     links.update(status);
   }
 

@@ -18,11 +18,16 @@ public final class FreeAddress {
    * @throws IOException if that fails; the message names the address
    */
   public static void check(List<InetSocketAddress> addresses) throws IOException {
+    check(addresses, "--port");
+  }
+
+  /** The same for the port that another flag sets. */
+  public static void check(List<InetSocketAddress> addresses, String flag) throws IOException {
     for (InetSocketAddress address : addresses) {
       try {
         bind(address);
       } catch (IOException refused) {
-        throw taken(address, refused);
+        throw taken(address, flag, refused);
       }
     }
   }
@@ -43,7 +48,7 @@ public final class FreeAddress {
     }
   }
 
-  static IOException taken(InetSocketAddress address, Throwable cause) {
+  static IOException taken(InetSocketAddress address, String flag, Throwable cause) {
     return new IOException(
         "cannot listen on "
             + address.getHostString()
@@ -51,7 +56,8 @@ public final class FreeAddress {
             + address.getPort()
             + ": "
             + cause.getMessage()
-            + "; stop the process that uses the port, or give another --port",
+            + "; stop the process that uses the port, or give another "
+            + flag,
         cause);
   }
 }

@@ -176,7 +176,7 @@ public final class PortListener implements AutoCloseable {
                   }
                 });
     KeepAlive.of(bootstrap);
-    listening = ListeningSockets.open(bootstrap, addresses);
+    listening = ListeningSockets.open(bootstrap, addresses, "--port");
     return listening.port();
   }
 

@@ -13,11 +13,11 @@ import java.util.List;
  * @param listening where it listens
  * @param port the port it listens on
  */
-record OwnAddress(ListenAddresses listening, int port) {
+public record OwnAddress(ListenAddresses listening, int port) {
   private static final String LOCAL = "127.0.0.1";
 
   /** The name of this machine, or localhost if it has none. */
-  static String machineName() {
+  public static String machineName() {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException unnamed) {
@@ -29,7 +29,7 @@ record OwnAddress(ListenAddresses listening, int port) {
    * The address for a new set: one that this node listens on, since many machines have a name that
    * they resolve to another one, such as 127.0.1.1.
    */
-  String forNewSet() {
+  public String forNewSet() {
     return new HostPort(host(), port).toString();
   }
 

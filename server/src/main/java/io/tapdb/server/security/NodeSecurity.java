@@ -17,7 +17,7 @@ import io.tapdb.server.config.ClusterAuthMode;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.config.TlsMode;
-import io.tapdb.server.metrics.MetricsTls;
+import io.tapdb.server.http.HttpTls;
 import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.MemberSecurity;
 import io.tapdb.server.peer.RemoteTls;
@@ -178,11 +178,11 @@ public final class NodeSecurity implements TransportSecurity, MemberSecurity, Au
     return tls.isPresent() ? tls.get() : Encryption.NONE;
   }
 
-  /** TLS for the port of the metrics; empty if the node has none. */
-  public Optional<MetricsTls> forMetrics() {
+  /** TLS for the ports of HTTP; empty if the node has none. */
+  public Optional<HttpTls> forHttp() {
     return tls.map(
         on ->
-            new MetricsTls(
+            new HttpTls(
                 () -> on.files().accepting(), session -> on.files().validPeer(session, false)));
   }
 

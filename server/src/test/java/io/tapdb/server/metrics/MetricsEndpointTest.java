@@ -4,7 +4,6 @@ package io.tapdb.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -12,9 +11,6 @@ import io.tapdb.server.RawClient;
 import io.tapdb.server.ServerProcess;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,11 +18,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -128,42 +121,6 @@ final class MetricsEndpointTest {
           .as(name(each))
           .isBetween(Math.min(low, high) - 1e-9, Math.max(low, high) + 1e-9);
     }
-  }
-
-  @Test
-  @Tag("full")
-  void aStalledScraperDoesNotBlockOthers() throws Exception {
-    List<Socket> stalled = new ArrayList<>();
-    try (MetricsEndpoint endpoint =
-        MetricsEndpoint.start(
-            (connection, database, bytes, sink) -> {
-              sink.reply(new DocWriter().put("ok", 1.0).build());
-              return null;
-            },
-            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
-            Optional.empty(),
-            (connection, header) -> 200)) {
-      for (int i = 0; i < 3; i++) {
-        stalled.add(stall(endpoint.port()));
-      }
-      assertThat(scrape(endpoint.port())).contains("process_uptime_seconds");
-      for (int i = 0; i < 30; i++) {
-        stalled.add(stall(endpoint.port()));
-      }
-      assertThat(scrape(endpoint.port())).as("later").contains("process_uptime_seconds");
-      assertThat(stalled.getFirst().getInputStream().read()).as("cut off").isEqualTo(-1);
-    } finally {
-      for (Socket each : stalled) {
-        each.close();
-      }
-    }
-  }
-
-  private static Socket stall(int port) throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout(60_000);
-    socket.getOutputStream().write("GET /met".getBytes(StandardCharsets.US_ASCII));
-    return socket;
   }
 
   private static void initiate(RawClient client, int port) {

@@ -263,7 +263,7 @@ public final class Logins {
   }
 
   /** What a user can log in with; an unknown one has the mechanisms of a new user. */
-  private Set<Scram> offered(QualifiedName name) {
+  public Set<Scram> offered(QualifiedName name) {
     if (Proofs.isMember(name)) {
       return Set.of(Scram.SHA_256);
     }

@@ -11,21 +11,33 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import java.util.random.RandomGenerator;
 
-/** The client's commands for one login by SCRAM-SHA-256, around a {@link ScramProof}. */
+/** The client's commands for one login by SCRAM, around a {@link ScramProof}. */
 public final class SaslConversation {
+  private final Scram scram;
   private final ScramProof proof;
   private final ScramProof.Salting salting;
   private final String secretName;
   private boolean answered;
 
   /**
-   * A conversation that has not begun.
+   * A conversation by SCRAM-SHA-256 that has not begun.
    *
    * @param secretName what messages call the secret: a password or a key
    */
   public SaslConversation(
       String user, String secretName, ScramProof.Salting salting, RandomGenerator random) {
-    this.proof = new ScramProof(Scram.SHA_256, user, random);
+    this(Scram.SHA_256, user, secretName, salting, random);
+  }
+
+  /** The same by either variant. */
+  public SaslConversation(
+      Scram scram,
+      String user,
+      String secretName,
+      ScramProof.Salting salting,
+      RandomGenerator random) {
+    this.scram = scram;
+    this.proof = new ScramProof(scram, user, random);
     this.salting = salting;
     this.secretName = secretName;
   }
@@ -34,7 +46,7 @@ public final class SaslConversation {
   public Doc start() {
     return new DocWriter()
         .put("saslStart", 1)
-        .put("mechanism", Scram.SHA_256.mechanism().toString())
+        .put("mechanism", scram.mechanism().toString())
         .put("payload", Value.binary(0, proof.first().getBytes(UTF_8)))
         .open("options")
         .put("skipEmptyExchange", true)

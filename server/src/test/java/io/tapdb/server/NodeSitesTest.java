@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.server.http.HttpListener;
+import io.tapdb.server.http.RawHttp;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.net.SocketFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a set of one without access control serves by HTTP. */
+final class NodeSitesTest {
+  @TempDir static Path directory;
+  private static RunningServer server;
+  private static RawClient client;
+  private static HttpListener listener;
+  private static int port;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = RunningServer.startSet(directory);
+    client = server.client();
+    listener =
+        new HttpListener(
+            new NodeSites(server.node(), List.of("db1")).whole(),
+            Optional.empty(),
+            server.node().log());
+    port =
+        listener.listen(
+            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)), "--httpPort");
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    listener.close();
+    client.close();
+    server.close();
+  }
+
+  private static RawHttp get(String path, String... headers) throws IOException {
+    return RawHttp.get(SocketFactory.getDefault(), port, path, headers);
+  }
+
+  @Test
+  void everyViewHasItsData() throws IOException {
+    for (String name :
+        List.of("login", "status", "config", "health", "links", "backups", "jobs", "jobRuns")) {
+      assertThat(get("/api/" + name).code()).as(name).isZero();
+    }
+    assertThat(get("/api/cluster").code()).isEqualTo(76);
+    assertThat(get("/api/events?after=x").status()).isEqualTo(400);
+    for (String absent : List.of("/api/shutdown", "/ConsoleApi.class", "/../a.js", "/a.js")) {
+      assertThat(get(absent).status()).as(absent).isEqualTo(404);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Host: localhost:1, 200",
+    "Host: DB1., 200",
+    "Host: [::1]:1, 200",
+    "Host: 10.1.2.3:1, 200",
+    "Host: other.example, 403",
+    "Host: 127.0.0.1.other.example:1, 403",
+    "Host:, 403",
+    "Origin: http://other.example, 403",
+    "Origin: http://127.0.0.1:1, 403",
+    "Origin: null, 403",
+    "Sec-Fetch-Site: same-origin, 200",
+    "Sec-Fetch-Site: same-site, 403",
+    "Sec-Fetch-Site: cross-site, 403"
+  })
+  void otherSitesAndNamesGetOnlyProbes(String header, int status) throws IOException {
+    assertThat(get("/api/status", header).status()).isEqualTo(status);
+    assertThat(get("/ready", header).body()).isEqualTo("ready\n");
+  }
+
+  @Test
+  void transactionsStreamsAndSlowOperationsAreShown() throws IOException {
+    client.ok("{profile: 0, slowms: 0}");
+    client.ok("{insert: 'watched', documents: [{}]}");
+    client.ok("{aggregate: 'watched', pipeline: [{$changeStream: {}}], cursor: {}}");
+    client.ok(
+        "{find: 'watched', lsid: {id: {$uuid: '00112233-4455-6677-8899-aabbccddeeff'}},"
+            + " autocommit: false, startTransaction: true, txnNumber: {$numberLong: '1'}}");
+    client.ok("{profile: 0, slowms: 100}");
+    Doc now = get("/api/now").json();
+    assertThat(now.get("streams").toString()).contains("watched", "lagSeconds");
+    assertThat(now.get("transactions").doc().size()).isOne();
+    assertThat(now.get("operations").toString()).doesNotContain("currentOp");
+    assertThat(get("/api/slow").body()).contains("\"find\":\"watched\"", "\"insert\":\"watched\"");
+  }
+
+  @Test
+  void theCommandOfAFindingMendsIt() throws IOException {
+    client.run("admin", Json.parse("{fsync: 1, lock: true}"));
+    Doc finding = get("/api/health").json().get("problems").doc().documents().getFirst();
+    client.run(
+        "admin", Json.parse(finding.get("command").string().replaceAll(".*\\((.*)\\).*", "$1")));
+    assertThat(get("/api/health").body()).doesNotContain("fsyncLocked");
+  }
+}
