@@ -270,6 +270,7 @@ public final class ClusterCommand implements Runnable {
             + primary.host()
             + " is primary. Data and logs are in "
             + directory);
+    set.consoles().ifPresent(System.out::println);
     System.out.println("Connect with TapDB's driver and tools, or with MongoDB's URI form:");
     System.out.println("  " + layout.uri("tapdb", ""));
     System.out.println("  " + layout.uri("mongodb", ""));

@@ -5,6 +5,7 @@ import io.tapdb.driver.TapCommandException;
 import io.tapdb.shell.cluster.LocalMember.Readiness;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +21,9 @@ public final class LocalCluster {
   private static final int TIMEOUT_SECONDS = 90;
   private static final int END_SECONDS = 60;
   private static final int POLL_MILLIS = 100;
+  private static final int CONSOLE_LOOKS = 100;
+  private static final String HTTP_PORT = "--httpPort";
+  private static final int ANY_PORT = 0;
   private static final int ALREADY_INITIALIZED = 23;
   private static final int CONFIGURATION_IN_PROGRESS = 109;
 
@@ -82,28 +86,53 @@ public final class LocalCluster {
     for (int i = 0; i < members.size(); i++) {
       LocalMember member = members.get(i);
       if (member.pid().isEmpty()) {
-        started.put(member, startOne(i));
+        // at the same address as before, a page that is still open goes on
+        started.put(member, startOne(i, member.console().map(URI::getPort).orElse(ANY_PORT)));
       }
     }
     for (LocalMember member : members) {
-      Process process = started.get(member);
-      await(
-          () -> {
-            if (process != null && !process.isAlive()) {
-              throw new ClusterFailure(
-                  "the member on port "
-                      + member.port()
-                      + " did not start: "
-                      + member.startupErrors());
-            }
-            return member.readiness() != Readiness.SILENT;
-          },
-          "the member on port " + member.port() + " does not answer; its log is " + member.log());
+      boolean isUp = comesUp(member, started.get(member));
+      if (!isUp && member.startupErrors().contains(HTTP_PORT)) {
+        isUp = comesUp(member, startOne(members.indexOf(member), ANY_PORT));
+      }
+      if (!isUp) {
+        throw new ClusterFailure(
+            "the member on port " + member.port() + " did not start: " + member.startupErrors());
+      }
     }
   }
 
-  private Process startOne(int number) throws IOException {
+  /**
+   * Waits until a member answers; false if it ends instead.
+   *
+   * @param process null if it was running before
+   */
+  private static boolean comesUp(LocalMember member, Process process) throws InterruptedException {
+    BooleanSupplier hasEnded = () -> process != null && !process.isAlive();
+    await(
+        () -> hasEnded.getAsBoolean() || member.readiness() != Readiness.SILENT,
+        "the member on port " + member.port() + " does not answer; its log is " + member.log());
+    // the console's port opens just after the member's own
+    for (int look = 0;
+        look < CONSOLE_LOOKS && process != null && process.isAlive() && member.console().isEmpty();
+        look++) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    return !hasEnded.getAsBoolean();
+  }
+
+  /** A line for people with the addresses of the members' consoles, if any has one. */
+  public Optional<String> consoles() {
+    return members.stream()
+        .flatMap(member -> member.console().stream())
+        .map(URI::toString)
+        .reduce((some, next) -> some + "  " + next)
+        .map(all -> "See the set in a browser, at any member:  " + all);
+  }
+
+  private Process startOne(int number, int httpPort) throws IOException {
     List<String> options = new ArrayList<>(LocalMember.asOptions(layout.parameters()));
+    options.addAll(List.of(HTTP_PORT, Integer.toString(httpPort)));
     if (layout.auth()) {
       options.addAll(new LocalAccess(directory).options());
     }

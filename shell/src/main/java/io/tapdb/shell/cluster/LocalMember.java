@@ -6,12 +6,14 @@ import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.bson.Document;
 
@@ -56,6 +58,11 @@ public final class LocalMember {
 
   Path log() {
     return directory.resolve("tapdb.log");
+  }
+
+  /** Where it serves its console, or did when it last ran. */
+  Optional<URI> console() {
+    return ConsoleAddress.in(log());
   }
 
   /** The live process that has locked the data directory, if any. */

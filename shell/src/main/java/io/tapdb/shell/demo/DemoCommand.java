@@ -82,6 +82,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (keep) {
       cleaned.set(true);
       Path place = directory.resolve("three");
+      set.consoles().ifPresent(System.out::println);
       System.out.println(
           "The first set is still running. Connect:  ./tapdb shell '"
               + set.layout().uri("tapdb", Demo.DATABASE)
