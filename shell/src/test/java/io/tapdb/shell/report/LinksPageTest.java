@@ -38,7 +38,8 @@ class LinksPageTest {
   private static final Pattern TYPED =
       Pattern.compile("(?m)^(\\$|rs0 \\[primary] shop>) (.*)\\n((?:(?!\\$ |rs0 |```).*\\n)*+)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+?) \\| `(.+?)` \\|.*\\|$");
-  private static final Pattern ARROW = Pattern.compile("(\\w+) -->\\S* (\\w+)");
+  private static final Pattern ARROW =
+      Pattern.compile("<title>shop\\.(\\w+)&#45;&gt;\\w+\\.(\\w+)");
   private static final int ATTEMPTS = 200;
 
   /** For each row of the table, what becomes true when its example has run and returned `last`. */
@@ -160,7 +161,7 @@ class LinksPageTest {
     }
     List<String> drawn =
         ARROW
-            .matcher(section("links.md", "The graph"))
+            .matcher(Files.readString(DOCS.resolve("replication.svg")))
             .results()
             .map(arrow -> "\"shop." + arrow.group(1) + "\" -> " + arrow.group(2))
             .toList();

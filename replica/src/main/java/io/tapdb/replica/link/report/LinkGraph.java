@@ -23,16 +23,16 @@ final class LinkGraph {
       """
       digraph {
         label="Replication Structure";
-        node [shape=box];
+        fontname="Helvetica";
+        nodesep=0.5;
+        node [shape=box, fontname="Helvetica", fontsize=12, margin="0.2,0.1"];
+        edge [fontname="Helvetica", fontsize=10];
       """;
 
   private static final String END =
-      """
-        legend [shape=note, fontsize=10, label=<<font color="green">source</font>, \
-      <font color="blue">mirror or other link</font>, <font color="red">STOPPED</font><br/>\
-      dashed: does not run, or does not exist<br/>round corners: in memory>];
-      }
-      """;
+      "  legend [shape=note, fontsize=10, label=<<table border=\"0\" cellspacing=\"0\">"
+          + Stream.of(LinkStyle.values()).map(LinkStyle::legend).collect(Collectors.joining())
+          + "<tr><td colspan=\"2\">round corners: in memory</td></tr></table>>];\n}\n";
 
   private final Map<String, Doc> collections = new HashMap<>();
   private final Map<String, String> nodes = new LinkedHashMap<>();
@@ -88,18 +88,17 @@ final class LinkGraph {
   private static String attributes(Doc link, boolean isMissing) {
     String kind = link.get("kind").string();
     String state = link.get("state").string();
-    boolean isSource = kind.equals("Source");
     boolean isEnabled = state.equals("ENABLED");
     boolean runs = isEnabled && !isMissing && link.get("error").string().isEmpty();
     List<String> label = new ArrayList<>();
-    label.add(((isSource ? "" : kind) + " " + notation(link.get("filter"))).strip());
+    label.add((kind + " " + notation(link.get("filter"))).strip());
     label.add(runs ? "" : isEnabled ? "waits" : state);
     label.add(lag(link));
     label.removeIf(String::isEmpty);
-    return "color="
-        + (state.equals("STOPPED") ? "red" : isSource ? "green" : "blue")
-        + (label.isEmpty() ? "" : ", label=" + quoted(label.toArray(String[]::new)))
-        + (runs ? "" : ", style=dashed");
+    label.replaceAll(line -> " " + line);
+    return LinkStyle.of(kind, state, runs).attributes()
+        + ", label="
+        + quoted(label.toArray(String[]::new));
   }
 
   private static String lag(Doc link) {

@@ -69,7 +69,7 @@ class LinkReportTest {
         .contains(
             "'test.HOT' [style=rounded, label='test.HOT\\nMemory, 12 documents'];",
             "'test.SOME' [label='test.SOME\\nFile, 1 document'];",
-            "'test.HOT' -> 'test.SOME' [color=blue, label='Mirror {$or: [{m: /3$/i}, {m: \\'x\\'}]}'];")
+            "'test.HOT' -> 'test.SOME' [color='#0969da', label=' Mirror {$or: [{m: /3$/i}, {m: \\'x\\'}]}'];")
         .anyMatch(line -> line.startsWith("legend ") && line.contains("STOPPED"));
   }
 
@@ -86,10 +86,10 @@ class LinkReportTest {
     assertThat(graph())
         .contains(
             "'test.NONE' [style=dashed, label='test.NONE\\ndoes not exist'];",
-            "'test.NONE' -> 'test.TYPO' [color=blue, label='Mirror\\nwaits', style=dashed];",
-            "'test.NEW' -> 'test.COPY' [color=blue, label='Mirror\\nDISABLED', style=dashed];")
+            "'test.NONE' -> 'test.TYPO' [color='#9a6700', style=dashed, label=' Mirror\\n waits'];",
+            "'test.NEW' -> 'test.COPY' [color='#59636e', style=dashed, label=' Mirror\\n DISABLED'];")
         .anyMatch(
-            line -> line.matches(".* -> 'test.BOTH' .color=red, label='STOPPED.nlag 3.*dashed.;"));
+            line -> line.matches(".* -> 'test.BOTH' .color='#cf222e'.*dashed.*STOPPED.n lag 3.*"));
   }
 
   @Test

@@ -54,9 +54,9 @@ class MirrorsAndSourcesTest {
     assertThat(db.admin("{replicationReport: 1, dot: true}").get("dot").string())
         .startsWith("digraph")
         .contains(
-            "\"test.ORDERS\" -> \"test.ARCHIVE\" [color=green];",
-            "\"test.RETURNS\" -> \"test.ARCHIVE\" [color=green];",
-            "\"test.ARCHIVE\" -> \"test.REPORT\" [color=blue, label=\"Mirror\"];");
+            "\"test.ORDERS\" -> \"test.ARCHIVE\" [color=\"#1a7f37\", label=\" Source\"];",
+            "\"test.RETURNS\" -> \"test.ARCHIVE\" [color=\"#1a7f37\", label=\" Source\"];",
+            "\"test.ARCHIVE\" -> \"test.REPORT\" [color=\"#0969da\", label=\" Mirror\"];");
   }
 
   @Test
