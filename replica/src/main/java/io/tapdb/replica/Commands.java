@@ -23,6 +23,7 @@ import io.tapdb.replica.command.admin.FsyncCommand;
 import io.tapdb.replica.command.admin.FsyncUnlockCommand;
 import io.tapdb.replica.command.admin.GetCmdLineOptsCommand;
 import io.tapdb.replica.command.admin.GetDiagnosticDataCommand;
+import io.tapdb.replica.command.admin.GetHistoryCommand;
 import io.tapdb.replica.command.admin.GetLogCommand;
 import io.tapdb.replica.command.admin.GetParameterCommand;
 import io.tapdb.replica.command.admin.HostInfoCommand;
@@ -36,6 +37,7 @@ import io.tapdb.replica.command.admin.OperationRows;
 import io.tapdb.replica.command.admin.PingCommand;
 import io.tapdb.replica.command.admin.ProfileCommand;
 import io.tapdb.replica.command.admin.RotateCertificatesCommand;
+import io.tapdb.replica.command.admin.ServedBackupsCommand;
 import io.tapdb.replica.command.admin.ServerStatusCommand;
 import io.tapdb.replica.command.admin.SessionKiller;
 import io.tapdb.replica.command.admin.SessionListCommand;
@@ -124,6 +126,7 @@ import io.tapdb.replica.command.transaction.AbortTransactionCommand;
 import io.tapdb.replica.command.transaction.CommitTransactionCommand;
 import io.tapdb.replica.command.user.UserCommands;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.history.History;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.report.LinkServices;
 import io.tapdb.replica.member.Membership;
@@ -193,6 +196,7 @@ public final class Commands {
       Checkpoints checkpoints,
       LinkServices links,
       ClusterReplication clusters,
+      History history,
       boolean volatileStore) {
     Commands all = new Commands(node, links);
     List<Command> commands = new ArrayList<>();
@@ -208,7 +212,10 @@ public final class Commands {
     commands.add(new MemoryDocumentsCommand(node.data()));
     commands.add(new FeedCommand(node, links.feeds()));
     commands.add(new FeedHoldCommand(links.feeds().holds()));
-    commands.add(new BackupCommand(new BackupSource(node)));
+    BackupSource backups = new BackupSource(node, history.backups());
+    commands.add(new BackupCommand(backups));
+    commands.add(new ServedBackupsCommand(history.backups()));
+    commands.add(new GetHistoryCommand(history));
     commands.addAll(ReaderCommand.all(links.feeds().readers(), all.acknowledgement));
     commands.add(
         new CreateReaderCommand(node.data(), node.levels(), links.feeds(), all.acknowledgement));
@@ -231,9 +238,9 @@ public final class Commands {
             StatusSections.of(
                 node,
                 table,
-                all.facts,
                 all.transactions,
                 all.collectionLinks,
+                backups,
                 new StoreStatus(node.data(), volatileStore)),
             node.process(),
             node.levels(),

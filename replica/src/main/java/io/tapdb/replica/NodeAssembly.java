@@ -15,6 +15,7 @@ import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.history.LogTap;
 import io.tapdb.replica.link.feed.FeedContext;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.member.Member;
@@ -66,6 +67,7 @@ final class NodeAssembly {
   private final NodePorts ports;
   private final SafetyRules rules;
   private final MemberFiles files;
+  private final LogTap log;
   private final Parameters parameters = new Parameters();
   private final NodeData data;
   private final ClusterClock clusterClock;
@@ -81,13 +83,14 @@ final class NodeAssembly {
     parameters.setAtStart(settings.parameters());
     NodeClock clock = new OffsetClock(world.clock(), parameters.clockOffsetMillis);
     this.clusterClock = new ClusterClock(clock);
+    this.log = new LogTap(world.log());
     this.ports =
         world
             .withClock(clock)
             .withPeers(new ClusterTimePeers(world.peers(), clusterClock))
             .withLog(
                 new LeveledLog(
-                    new RedactingLog(world.log(), parameters.redactClientLogData::get),
+                    new RedactingLog(log, parameters.redactClientLogData::get),
                     parameters::logLevels));
     this.files = new MemberFiles(ports.oplogDisk());
     checkMemberLogin();
@@ -124,6 +127,7 @@ final class NodeAssembly {
     }
     Member member = member();
     ReplicaNode node = node(member);
+    log.listen(node.history()::logged);
     member.start();
     return node;
   }

@@ -14,6 +14,7 @@ import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Readiness;
+import io.tapdb.replica.history.History;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.link.job.Jobs;
@@ -61,6 +62,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final MemoryRefill refill;
   private final SessionSweep sessions;
   private final Jobs jobs;
+  private final History history;
   private final Checkpoints checkpoints;
   private final LinkServices links;
   private final ClusterReplication clusters;
@@ -79,7 +81,9 @@ public final class ReplicaNode implements AutoCloseable {
             data, ports.clock(), ports.random(), ports.workers().reserve(), ports.log());
     this.links = LinkServices.of(context, feeds, ports, rules.links(), settings.volatileStore());
     this.clusters = new ClusterReplication(context, feeds, ports, links.links());
-    this.commands = Commands.table(context, checkpoints, links, clusters, settings.volatileStore());
+    this.history = new History(context, ports);
+    this.commands =
+        Commands.table(context, checkpoints, links, clusters, history, settings.volatileStore());
     this.jobs = new Jobs(context, feeds, ClonePrivileges::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
     links.reports().addLinks(jobs.clones()::report);
@@ -244,6 +248,11 @@ public final class ReplicaNode implements AutoCloseable {
     return context.member().streams();
   }
 
+  /** What it remembers for operators. */
+  public History history() {
+    return history;
+  }
+
   /** The feeds that it serves and reads. */
   public Feeds feeds() {
     return links.feeds();
@@ -345,5 +354,6 @@ public final class ReplicaNode implements AutoCloseable {
     context.cursors().closeAll();
     checkpoints.closeAll();
     data.close(quiet);
+    history.close();
   }
 }

@@ -2,6 +2,7 @@
 package io.tapdb.replica;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.backup.BackupSource;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.admin.CatalogStatus;
 import io.tapdb.replica.command.admin.MemoryStatus;
@@ -28,9 +29,9 @@ final class StatusSections {
   static List<Section> of(
       NodeContext node,
       CommandTable commands,
-      SetFacts facts,
       TransactionStatus transactions,
       CollectionLinks links,
+      BackupSource backups,
       StoreStatus store) {
     Membership member = node.member();
     RequestHooks hooks = node.requestHooks();
@@ -43,10 +44,11 @@ final class StatusSections {
             commands, node.counters(), node.cursors(), waiters, member, node.data(), hooks.slow());
     QueueStatus queues = new QueueStatus(node.operations(), hooks.flow(), waiters);
     MemoryStatus memory = new MemoryStatus(node.operations(), node.counters(), node.process());
-    SetStatus set = new SetStatus(member, facts, node.data());
+    SetStatus set = new SetStatus(member, new SetFacts(member, node.shutdownState()), node.data());
     List<Section> sections = new ArrayList<>();
     sections.add(new Section("accessControl", true, into -> accessControl(node, into)));
     sections.add(new Section("asserts", true, requests::asserts));
+    sections.add(new Section("backups", true, backups::status));
     sections.add(new Section("catalogStats", true, new CatalogStatus(node.data())::write));
     sections.add(new Section("connections", true, requests::connections));
     sections.add(new Section("flowControl", true, into -> hooks.flow().status().write(into)));

@@ -62,6 +62,7 @@ record HttpPorts(int http, int metrics) {
     Optional<HttpTls> tls = process.security().forHttp();
     ListenAddresses addresses = process.addresses();
     if (http != NONE) {
+      process.node().history().keep();
       int port =
           new HttpListener(sites.whole(), tls, log).listen(addresses.withPort(http), HTTP_FLAG);
       String url =

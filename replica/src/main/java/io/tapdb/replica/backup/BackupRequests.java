@@ -21,6 +21,7 @@ public final class BackupRequests {
   public static final String CHECKSUM = "checksum";
   public static final String LOG = "log";
   public static final String CLOSE = "close";
+  public static final String RECEIVED = "received";
   public static final String PART = "part";
   public static final String FILE = "file";
   public static final String OFFSET = "offset";
@@ -68,6 +69,11 @@ public final class BackupRequests {
 
   public static Doc close(long id) {
     return command().put(CLOSE, id).build();
+  }
+
+  /** Closes a backup that is complete and durable. Version 0.6.0 refuses the added field. */
+  public static Doc complete(long id, long receivedBytes) {
+    return command().put(CLOSE, id).put(RECEIVED, receivedBytes).build();
   }
 
   public static Doc read(long id, StoredFile file, long offset, int bytes) {

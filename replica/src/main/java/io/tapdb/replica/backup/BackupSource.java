@@ -14,6 +14,7 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogHold;
 import io.tapdb.replica.concern.LeadershipProof;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.history.ServedBackups;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.RunningOperation;
@@ -46,12 +47,14 @@ public final class BackupSource {
 
   private final NodeContext node;
   private final CommittedLog log;
+  private final ServedBackups served;
   private final Map<Long, OpenBackup> open = new TreeMap<>();
   private Oplog storeOf;
   private long store;
   private boolean sweeping;
 
-  public BackupSource(NodeContext node) {
+  public BackupSource(NodeContext node, ServedBackups served) {
+    this.served = served;
     this.node = node;
     this.log = new CommittedLog(node);
   }
@@ -166,6 +169,7 @@ public final class BackupSource {
       OpTime end = log.end();
       BackupManifest.End moment = log.moment(end, log.writtenMillis(end));
       BackupManifest description = SourceContents.describe(node, source(primary), moment, parts);
+      backup.begun(node.clock().millis(), moment);
       register(id, backup.used(node.clock().nanos()));
       report(LOG_OPENED, "A backup of this node has begun", id);
       return new BackupRequests.Opened(id, description);
@@ -282,6 +286,18 @@ public final class BackupSource {
       backup.close();
       report(LOG_CLOSED, "Released the files of a backup", id);
     }
+  }
+
+  /** Closes a backup that its tool has stored, and counts it as served. */
+  public void complete(long id, long bytes) {
+    OpenBackup backup = find(id);
+    close(id);
+    backup.addTo(served, bytes);
+  }
+
+  /** Writes the section {@code backups} of {@code serverStatus}. */
+  public void status(DocWriter into) {
+    served.status(into.put("inProgress", size()));
   }
 
   /** The number of open backups. */

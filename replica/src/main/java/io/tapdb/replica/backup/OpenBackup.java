@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogHold;
+import io.tapdb.replica.history.ServedBackups;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
@@ -19,11 +20,22 @@ final class OpenBackup implements Closeable {
   private final OplogHold hold;
   private volatile long usedNanos;
   private volatile OpTime seen;
+  private volatile long begunMillis;
+  private volatile long asOfMillis;
 
   OpenBackup(Map<String, Checkpoint> parts, OplogHold hold, long nowNanos) {
     this.parts = parts;
     this.hold = hold;
     this.usedNanos = nowNanos;
+  }
+
+  void begun(long nowMillis, BackupManifest.End moment) {
+    begunMillis = nowMillis;
+    asOfMillis = moment.millis();
+  }
+
+  void addTo(ServedBackups served, long bytes) {
+    served.completed(begunMillis, asOfMillis, bytes);
   }
 
   long usedNanos() {

@@ -9,6 +9,7 @@ public record FieldsStep(boolean inSet) implements Step {
     if (invocation.found().awaitsData(invocation)) {
       // or it could expire while it waits for a worker
       invocation.operation().liftLimit();
+      invocation.operation().markLongPoll();
     }
     return true;
   }

@@ -44,6 +44,7 @@ record RequestMemory(OperationRegistry operations) {
           "currentOp",
           "serverStatus",
           "getLog",
+          "getHistory",
           "killOp",
           "killCursors",
           "killSessions",

@@ -169,7 +169,7 @@ public final class MemberFiles {
     return stored.get("id").int64();
   }
 
-  private Doc read(String name) throws IOException {
+  Doc read(String name) throws IOException {
     if (!settled) {
       disk.force();
       settled = true;
@@ -184,7 +184,7 @@ public final class MemberFiles {
     return new Doc(bytes, CHECKSUM_BYTES, bytes.length - CHECKSUM_BYTES);
   }
 
-  private void write(String name, Doc content) throws IOException {
+  void write(String name, Doc content) throws IOException {
     byte[] document = content.toByteArray();
     byte[] bytes = new byte[CHECKSUM_BYTES + document.length];
     System.arraycopy(document, 0, bytes, CHECKSUM_BYTES, document.length);

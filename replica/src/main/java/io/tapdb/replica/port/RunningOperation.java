@@ -34,6 +34,7 @@ public final class RunningOperation implements Operation {
   private volatile LongSupplier clusterClock;
   private volatile boolean ended;
   private volatile Object plan = "";
+  private volatile boolean longPoll;
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
   private final WorkMeter meter = new WorkMeter(this);
@@ -187,6 +188,15 @@ public final class RunningOperation implements Operation {
   public long nanosLeft() {
     long deadline = deadlineNanos;
     return deadline == Long.MAX_VALUE ? deadline : deadline - clock.nanos();
+  }
+
+  /** Notes that its client wants it to wait for news, so that its duration is no latency. */
+  public void markLongPoll() {
+    longPoll = true;
+  }
+
+  public boolean isLongPoll() {
+    return longPoll;
   }
 
   /** Removes the deadline, for commands where it only limits how long to wait for data. */

@@ -96,7 +96,7 @@ public final class SlowOperations {
     }
     long nanos = operation.runningNanos();
     String name = operation.command().firstName();
-    latencies.add(name, writes, nanos);
+    latencies.add(name, writes, nanos, operation.isLongPoll());
     uses.add(operation, writes, nanos);
     if (operation.keysExamined() > 0 || operation.documentsExamined() > 0) {
       keysExamined.add(operation.keysExamined());

@@ -35,6 +35,7 @@ import io.tapdb.replica.command.CommandDispatcher;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.history.History;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.feed.FeedContext;
 import io.tapdb.replica.link.feed.FeedRules;
@@ -218,6 +219,7 @@ final class HeapMember implements DirectPeers.Party {
                 checkpoints,
                 links,
                 new ClusterReplication(context, feeds, ports, links.links()),
+                new History(context, ports),
                 volatileStore));
     up = true;
   }

@@ -24,6 +24,11 @@ final class MetricDefinitions {
     memory(all);
     all.add(
         MetricDefinition.gauge(
+            "tapdb.backup.age.seconds",
+            "backups.newestAgeSeconds",
+            "age of the newest complete backup that the set has served"));
+    all.add(
+        MetricDefinition.gauge(
             "tapdb.access.exposed",
             "accessControl.exposed",
             "1 if other machines can use this node without a login"));

@@ -191,6 +191,7 @@ public final class NodeProcess implements AutoCloseable {
 
   private void listen(ServerOptions options) throws IOException {
     protect();
+    node.history().resume();
     boundPort = port.listen(addresses.withPort(options.port()), grpc.start(), this::notGrpc);
     process.boundPort(boundPort);
   }

@@ -89,6 +89,7 @@ public final class BackupRun {
   private final Listener listener;
   private int keep;
   private boolean fullSpeed;
+  private boolean published;
   private int attempts;
   private Closeable lock;
   private SourceCalls calls;
@@ -236,6 +237,7 @@ public final class BackupRun {
       BackupManifest backup = opened.description().completed(name, files, partial);
       directory.disk().settle();
       directory.publish(backup);
+      published = true;
       Totals totals = prune();
       leave(
           () -> {
@@ -283,7 +285,13 @@ public final class BackupRun {
     if (opened == null) {
       then.run();
     } else {
-      calls.tell(source, BackupRequests.close(opened.id()), CLOSE_MILLIS, then);
+      Doc close = BackupRequests.close(opened.id());
+      if (published && partial.isEmpty()) {
+        calls.tell(
+            source, BackupRequests.complete(opened.id(), received), close, CLOSE_MILLIS, then);
+      } else {
+        calls.tell(source, close, CLOSE_MILLIS, then);
+      }
       opened = null;
     }
   }

@@ -88,6 +88,22 @@ final class SourceCalls {
     calls.ask(to, command, timeoutMillis, reply -> then.run(), failure -> then.run());
   }
 
+  /** The same, with another form for a source that does not know one of its fields. */
+  void tell(HostPort to, Doc command, Doc older, long timeoutMillis, Runnable then) {
+    calls.ask(
+        to,
+        command,
+        timeoutMillis,
+        reply -> then.run(),
+        failure -> {
+          if (failure.code() == ErrorCode.IDL_UNKNOWN_FIELD.code()) {
+            tell(to, older, timeoutMillis, then);
+          } else {
+            then.run();
+          }
+        });
+  }
+
   void later(long millis, Step step) {
     ports.workers().schedule(millis, () -> ports.loop().execute(() -> run(step)));
   }

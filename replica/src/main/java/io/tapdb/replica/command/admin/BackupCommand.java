@@ -35,6 +35,7 @@ public final class BackupCommand extends Command {
           BackupRequests.CHECKSUM,
           BackupRequests.LOG,
           BackupRequests.CLOSE,
+          BackupRequests.RECEIVED,
           BackupRequests.PART,
           BackupRequests.FILE,
           BackupRequests.OFFSET,
@@ -78,7 +79,12 @@ public final class BackupCommand extends Command {
               : "");
     }
     if (arguments.has(BackupRequests.CLOSE)) {
-      source.close(arguments.number(BackupRequests.CLOSE, 0));
+      long id = arguments.number(BackupRequests.CLOSE, 0);
+      if (arguments.has(BackupRequests.RECEIVED)) {
+        source.complete(id, arguments.count(BackupRequests.RECEIVED, 0));
+      } else {
+        source.close(id);
+      }
       return new DocWriter();
     }
     String part = arguments.requiredString(BackupRequests.PART);

@@ -67,6 +67,7 @@ public final class FeedCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
+    invocation.operation().markLongPoll();
     FeedRequest request = FeedRequest.parse(invocation.command());
     FeedOrigin origin = feeds.origin();
     checkSet(invocation.command().get(OriginSet.SET_NAME), origin.setName(), origin);

@@ -104,6 +104,7 @@ public final class HelloCommand extends Command {
       answer(invocation);
       return;
     }
+    invocation.operation().markLongPoll();
     long millis = Math.clamp(Numbers.toLong(await), 0, LONGEST_WAIT_MILLIS);
     new Wait(invocation).begin(view.counter(), millis);
   }

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.history;
+
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.data.NoteFile;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.NodePorts;
+
+/**
+ * The history of one node. Every node notes events, which are rare, so that other members can ask
+ * for them. Timers, files and calls begin with {@link #resume} and {@link #keep}. Thread-safe.
+ */
+public final class History {
+  /** The command that reads samples and events. */
+  public static final String COMMAND = "getHistory";
+
+  private static final String CLEAN = "clean";
+
+  private final NodeContext node;
+  private final long run;
+  private final Samples samples = new Samples();
+  private final SetEvents events;
+  private final ServedBackups backups;
+  private final NoteFile lastRun;
+  private volatile boolean kept;
+
+  public History(NodeContext node, NodePorts ports) {
+    OtherMembers others = new OtherMembers(node, ports.peers());
+    this.node = node;
+    this.run = node.clock().millis();
+    this.events = new SetEvents(others, node.clock());
+    this.backups = new ServedBackups(others, ports);
+    this.lastRun = new NoteFile("LAST_RUN", ports);
+  }
+
+  /** Takes a line of the node's log, some of which are events. */
+  public void logged(NodeLog.Event line) {
+    events.logged(line);
+  }
+
+  /** Takes over what the previous process has left, and notes the start; called once. */
+  public void resume() {
+    Value clean = lastRun.read().get(CLEAN);
+    if (clean.isMissing()) {
+      events.started(run, "nothing is recorded of an earlier run");
+    } else {
+      events.started(
+          run,
+          clean.bool() ? "after a clean shutdown" : "after a crash, a kill or a loss of power");
+      lastRun.delete();
+    }
+    backups.resume();
+  }
+
+  /** Begins to take samples and to ask other members for events; called once, after resuming. */
+  public void keep() {
+    kept = true;
+    lastRun.write(new DocWriter().put(CLEAN, false).build());
+    events.beginAsking();
+    node.workers().execute(() -> sample(new Sampler(node)));
+  }
+
+  private void sample(Sampler sampler) {
+    if (kept) {
+      samples.add(node.clock().millis(), sampler.take());
+      events.tick();
+      node.workers().schedule(Samples.INTERVAL_MILLIS, () -> sample(sampler));
+    }
+  }
+
+  /** Notes that the node has shut down cleanly. */
+  public void close() {
+    backups.close();
+    if (kept) {
+      kept = false;
+      if (!lastRun.write(new DocWriter().put(CLEAN, true).build())) {
+        lastRun.delete();
+      }
+    }
+  }
+
+  public ServedBackups backups() {
+    return backups;
+  }
+
+  /** A reply with the samples that have come since a reply whose {@code last} was that. */
+  public DocWriter samples(long after) {
+    return samples.write(after, reply());
+  }
+
+  /**
+   * The same with events.
+   *
+   * @param shared whether to leave out what is only this member's view of others
+   */
+  public DocWriter events(long after, boolean shared) {
+    return events.write(after, shared, reply());
+  }
+
+  private DocWriter reply() {
+    return new DocWriter().put("run", run).put("now", node.clock().millis());
+  }
+}

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.history;
+
+import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.message.Position;
+import io.tapdb.flowcontrol.FlowState;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.flow.FlowStatus;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.OpCounters;
+import io.tapdb.replica.port.ProcessFacts;
+import io.tapdb.replica.port.SetView;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Reads the counters that a node has anyway, and turns them into rates. One thread at a time. */
+final class Sampler {
+  private final NodeContext node;
+  private final Map<Series, MemoryAccount> accounts = new EnumMap<>(Series.class);
+  private final Map<Series, Long> counts = new EnumMap<>(Series.class);
+  private final Map<Series, Long> micros = new EnumMap<>(Series.class);
+  private final Map<Series, Double> values = new EnumMap<>(Series.class);
+  private Position writtenBefore = Position.NONE;
+  private Position committedBefore = Position.NONE;
+  private long takenNanos;
+
+  Sampler(NodeContext node) {
+    this.node = node;
+    findAccounts(node.operations().memory().node());
+  }
+
+  private void findAccounts(MemoryAccount account) {
+    for (Series series : Series.ALL) {
+      if (series.group.equals("memory") && series.field.equals(account.name())) {
+        accounts.putIfAbsent(series, account);
+      }
+    }
+    account.children().forEach(this::findAccounts);
+  }
+
+  /** The values since the previous call, valid until the next. Unknown ones are missing or NaN. */
+  Map<Series, Double> take() {
+    long now = node.clock().nanos();
+    values.clear();
+    rates((now - takenNanos) / 1e9);
+    takenNanos = now;
+    latencies();
+    if (node.member().isInSet()) {
+      lag();
+    }
+    accounts.forEach((series, account) -> put(series, account.used()));
+    ProcessFacts.Disk disk = node.process().disk();
+    put(Series.DISK_FREE, disk.totalBytes() - disk.usedBytes());
+    node.data().use(this::stores);
+    return values;
+  }
+
+  private void put(Series series, long value) {
+    values.put(series, (double) value);
+  }
+
+  private static double growth(Map<Series, Long> totals, Series series, long total) {
+    Long before = totals.put(series, total);
+    return before == null ? Double.NaN : (double) (total - before);
+  }
+
+  private void rate(Series series, long total, double seconds) {
+    values.put(series, growth(counts, series, total) / seconds);
+  }
+
+  private void rates(double seconds) {
+    OpCounters counters = node.counters();
+    rate(Series.INSERT, counters.insert.sum(), seconds);
+    rate(Series.QUERY, counters.query.sum(), seconds);
+    rate(Series.UPDATE, counters.update.sum(), seconds);
+    rate(Series.DELETE, counters.delete.sum(), seconds);
+    rate(Series.GETMORE, counters.getmore.sum(), seconds);
+    rate(Series.COMMAND, counters.command.sum(), seconds);
+
+    Doc mirrored = section(node.requestHooks().mirror()::write);
+    rate(Series.MIRRORED_SENT, mirrored.get("sent").int64(), seconds);
+    rate(Series.MIRRORED_PROCESSED, mirrored.get("processedAsSecondary").int64(), seconds);
+    rate(Series.MIRRORED_DROPPED, mirrored.get("dropped").int64(), seconds);
+  }
+
+  private void latencies() {
+    Doc totals = section(node.requestHooks().slow().latencies()::writeWithoutLongPolls);
+    for (Series series :
+        List.of(Series.READS_LATENCY, Series.WRITES_LATENCY, Series.COMMANDS_LATENCY)) {
+      Doc total = totals.get(series.field).doc();
+      double millis = growth(micros, series, total.get("latency").int64()) / 1000;
+      values.put(series, millis / growth(counts, series, total.get("ops").int64()));
+    }
+  }
+
+  private static Doc section(Consumer<DocWriter> content) {
+    DocWriter section = new DocWriter();
+    content.accept(section);
+    return section.build();
+  }
+
+  private void lag() {
+    FlowStatus flow = node.requestHooks().flow().status();
+    put(Series.TARGET_LAG, node.parameters().flow.get().lag().targetSeconds());
+    put(Series.TICKETS_WAITING, flow.waiting());
+    if (flow.limit() < FlowState.UNLIMITED) {
+      values.put(Series.TICKETS_LIMIT, flow.limit());
+    }
+    SetView view = node.member().view();
+    double seen = lagOfOwnLog();
+    if (view.isReadable()) {
+      values.put(Series.MAJORITY_LAG, view.isWritable() ? flow.lagMillis() / 1000.0 : seen);
+    }
+  }
+
+  /** For secondaries, where flow control measures nothing. A pause between entries is no lag. */
+  private double lagOfOwnLog() {
+    Position written = node.member().progress().own().written();
+    Position committed = node.member().progress().committed();
+    boolean wasIdle = committed.equals(committedBefore) && !writtenBefore.isAfter(committed);
+    writtenBefore = written;
+    committedBefore = committed;
+    if (committed.wallMillis() == 0) {
+      return Double.NaN;
+    }
+    return wasIdle ? 0 : Math.max(0, written.wallMillis() - committed.wallMillis()) / 1000.0;
+  }
+
+  private void stores() {
+    Oplog oplog = node.oplog();
+    if (!oplog.isEmpty()) {
+      put(Series.OPLOG_WINDOW, oplog.last().seconds() - oplog.first().seconds());
+    }
+    put(Series.DISK_OPLOG, oplog.space().bytes());
+    put(
+        Series.DISK_DATA,
+        node.engine().stableStore().statistics().getOrDefault("totalFileBytes", 0L)
+            + node.engine().localStore().statistics().getOrDefault("totalFileBytes", 0L));
+  }
+}

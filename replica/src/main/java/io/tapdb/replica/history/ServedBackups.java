@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.history;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.data.NoteFile;
+import io.tapdb.replica.port.NodePorts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The newest complete backups that any member has served. Each member has them in a file and sends
+ * them to the others, which keep the union. They are not in the oplog, since a backup must not
+ * change the set and needs no primary. Thread-safe.
+ */
+public final class ServedBackups {
+  /** The command by which members tell each other. */
+  public static final String COMMAND = "_servedBackups";
+
+  private static final int KEPT = 10;
+  private static final long SHARE_MILLIS = 60_000;
+
+  /**
+   * One backup; times are in milliseconds.
+   *
+   * @param asOf the moment that it restores
+   * @param bytes what was sent for it
+   */
+  private record Run(String member, long begun, long ended, long asOf, long bytes) {
+    static final Comparator<Run> NEWEST_FIRST =
+        Comparator.comparingLong(Run::asOf)
+            .thenComparingLong(Run::ended)
+            .thenComparing(Run::member)
+            .reversed();
+
+    static Run read(Doc row) {
+      if (!row.get("member").isString()
+          || !Stream.of("begun", "ended", "asOf", "bytes")
+              .map(row::get)
+              .allMatch(Value::isNumber)) {
+        throw new TapdbException(
+            ErrorCode.BAD_VALUE, "a backup needs member, begun, ended, asOf and bytes");
+      }
+      return new Run(
+          row.get("member").string(),
+          Numbers.toLong(row.get("begun")),
+          Numbers.toLong(row.get("ended")),
+          Numbers.toLong(row.get("asOf")),
+          Numbers.toLong(row.get("bytes")));
+    }
+
+    Doc toDoc() {
+      return new DocWriter()
+          .put("member", member)
+          .put("begun", begun)
+          .put("ended", ended)
+          .put("asOf", asOf)
+          .put("bytes", bytes)
+          .build();
+    }
+  }
+
+  private final OtherMembers others;
+  private final NodePorts ports;
+  private final NoteFile file;
+  private volatile List<Run> runs = List.of();
+  private boolean resumed;
+  private boolean stored = true;
+  private boolean repeating;
+
+  ServedBackups(OtherMembers others, NodePorts ports) {
+    this.others = others;
+    this.ports = ports;
+    this.file = new NoteFile("BACKUPS", ports);
+  }
+
+  /** Reads the file. Without this call, backups are neither stored nor sent. */
+  synchronized void resume() {
+    resumed = true;
+    Value rows = file.read().get("runs");
+    if (rows.isArray()) {
+      runs = rows.doc().documents().stream().map(Run::read).toList();
+      keepUp();
+    }
+  }
+
+  synchronized void close() {
+    resumed = false;
+  }
+
+  /** Notes a backup of this node that its tool has stored completely. */
+  public void completed(long begunMillis, long asOfMillis, long bytes) {
+    add(Stream.of(new Run(others.self(), begunMillis, ports.clock().millis(), asOfMillis, bytes)));
+    share();
+  }
+
+  /** Takes the list of another member. */
+  public void merge(List<Doc> rows) {
+    add(rows.stream().limit(KEPT).map(Run::read));
+  }
+
+  private synchronized void add(Stream<Run> more) {
+    List<Run> all =
+        Stream.concat(runs.stream(), more).distinct().sorted(Run.NEWEST_FIRST).limit(KEPT).toList();
+    if (!all.equals(runs)) {
+      runs = all;
+      stored = false;
+      keepUp();
+    }
+  }
+
+  /** Stores the list, and sends it again later, for members that are down or new. */
+  private synchronized void keepUp() {
+    if (resumed) {
+      stored = stored || file.write(withRuns(new DocWriter()).build());
+      if (!repeating) {
+        repeating = true;
+        ports.workers().schedule(SHARE_MILLIS, this::repeat);
+      }
+    }
+  }
+
+  private synchronized void repeat() {
+    repeating = false;
+    share();
+    keepUp();
+  }
+
+  private synchronized void share() {
+    if (resumed) {
+      Doc command = withRuns(new DocWriter().put(COMMAND, 1)).build();
+      others.up().forEach(member -> others.call(member, command, reply -> {}));
+    }
+  }
+
+  private DocWriter withRuns(DocWriter into) {
+    return into.putDocs("runs", runs.stream().map(Run::toDoc).toList());
+  }
+
+  /** Writes its part of the section {@code backups} of {@code serverStatus}. */
+  public void status(DocWriter into) {
+    if (!runs.isEmpty()) {
+      into.put(
+          "newestAgeSeconds", Math.max(0, ports.clock().millis() - runs.getFirst().asOf) / 1000);
+    }
+    withRuns(into);
+  }
+}

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static io.tapdb.sim.scenario.Pending.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What each member remembers of elections, rollbacks, restarts, load and backups. */
+class HistoryOfSetTest {
+  private final TestSet set = TestSet.of(3);
+
+  @BeforeEach
+  void start() {
+    set.members().forEach(HistoryOfSetTest::keep);
+    set.initiate();
+  }
+
+  @AfterEach
+  void stop() {
+    set.close();
+  }
+
+  private static void keep(TestMember member) {
+    member.node().history().resume();
+    member.node().history().keep();
+  }
+
+  private static void restart(TestMember member) {
+    member.restart();
+    keep(member);
+  }
+
+  private List<TestMember> others(TestMember member) {
+    return set.members().stream().filter(each -> !each.equals(member)).toList();
+  }
+
+  private static List<String> events(TestMember member) {
+    return member
+        .ok("admin", "{getHistory: 'events'}")
+        .get("events")
+        .doc()
+        .values(row -> row.doc().get("text").string() + ": " + row.doc().get("reason").string());
+  }
+
+  private static List<Double> series(TestMember member, String path) {
+    return at(member.ok("admin", "{getHistory: 'samples'}"), "series." + path)
+        .doc()
+        .values()
+        .stream()
+        .filter(Value::isNumber)
+        .map(Value::float64)
+        .toList();
+  }
+
+  private static Doc backups(TestMember member) {
+    return member.ok("admin", "{serverStatus: 1, none: 1, backups: 1}").get("backups").doc();
+  }
+
+  @Test
+  void allMembersKnowWhyThereWasAnElectionAndARestart() {
+    TestMember old = set.primary();
+    set.advance(3000);
+    old.kill();
+    String election = set.primary() + " became primary in term 2: the primary's process had ended";
+    set.advance(500);
+    others(old).forEach(member -> assertThat(events(member)).contains(election));
+
+    restart(old);
+    set.advance(3000);
+    for (TestMember member : set.members()) {
+      assertThat(events(member))
+          .containsOnlyOnce(
+              election,
+              old + " started: nothing is recorded of an earlier run",
+              old + " started: after a crash, a kill or a loss of power")
+          .filteredOn(event -> event.contains("became primary"))
+          .hasSize(2);
+    }
+    assertThat(events(set.primary()))
+        .anyMatch(event -> event.startsWith(old + " does not answer: "))
+        .anyMatch(event -> event.startsWith(old + " answers again: "));
+  }
+
+  @Test
+  void aCleanRestartBetweenTwoHeartbeatsIsFound() {
+    TestMember secondary = others(set.primary()).getFirst();
+    secondary.node().history().close();
+    secondary.kill();
+    restart(secondary);
+    set.advance(35_000);
+    assertThat(events(set.primary())).contains(secondary + " started: after a clean shutdown");
+  }
+
+  @Test
+  void aRollbackAndTheLagBeforeItAreShown() {
+    TestMember old = set.primary();
+    old.ok("{insert: 'c', documents: [{}]}");
+    set.isolate(old, true);
+    for (int i = 0; i < 7; i++) {
+      old.ok("{insert: 'c', documents: [{}], writeConcern: {w: 1}}");
+      set.advance(1000);
+    }
+    set.advance(15_000);
+    set.isolate(old, false);
+    set.advance(40_000);
+    assertThat(events(set.primary()))
+        .contains(old + " stepped down: it lost contact with a majority of the voters")
+        .anyMatch(event -> event.startsWith(old + " rolled back") && event.endsWith("files: 7"));
+    assertThat(series(old, "lag.majority")).anyMatch(seconds -> seconds >= 1).endsWith(0.0);
+  }
+
+  @Test
+  void countersBecomeRatesAndIdlenessIsNoLag() {
+    TestMember primary = set.primary();
+    primary.ok("{insert: 'c', documents: [{}, {}, {}, {}, {}]}");
+    set.advance(30_000);
+    assertThat(series(primary, "operations.insert")).containsOnly(0.0, 1.0).containsOnlyOnce(1.0);
+    assertThat(series(primary, "latency.writes")).hasSize(1);
+    assertThat(series(primary, "tickets.limit")).isEmpty();
+    assertThat(series(primary, "oplog.window").getLast()).isPositive();
+    assertThat(series(others(primary).getFirst(), "lag.majority")).containsOnly(0.0);
+    assertThat(at(primary.ok("admin", "{getHistory: 'samples'}"), "series.memory").toString())
+        .doesNotContain("null");
+    assertThat(primary.run("admin", "{getHistory: 1}").toString())
+        .contains("'samples' or 'events'");
+  }
+
+  @Test
+  void waitingForChangesIsNoLatency() {
+    TestMember primary = set.primary();
+    Doc opened = primary.ok("{aggregate: 'c', pipeline: [{$changeStream: {}}], cursor: {}}");
+    primary.ok("{getMore: NumberLong('" + at(opened, "cursor.id").int64() + "'), collection: 'c'}");
+    set.advance(5000);
+    assertThat(series(primary, "latency.reads")).isNotEmpty().allMatch(millis -> millis < 100);
+    assertThat(at(primary.ok("{serverStatus: 1}"), "opLatencies.reads.latency").int64())
+        .isGreaterThan(900_000);
+  }
+
+  @Test
+  void aBackupIsRememberedWithoutItsSourceAndAfterAllHaveRestarted() {
+    TestMember primary = set.primary();
+    TestMember source = others(primary).getFirst();
+    TestMember absent = others(primary).getLast();
+    primary.ok("{insert: 'c', documents: [{}], writeConcern: {w: 3}}");
+    set.advance(3000);
+    absent.kill();
+    BackupTool tool = new BackupTool(set);
+    tool.start(source, 0);
+    long asOf = tool.awaitBackup().end().millis();
+    set.advance(100);
+
+    source.wipe();
+    primary.kill();
+    set.members().forEach(HistoryOfSetTest::restart);
+    set.advance(61_000);
+    for (TestMember member : set.members()) {
+      Doc backups = backups(member);
+      assertThat(backups.get("runs").doc().size()).isOne();
+      assertThat(at(backups, "runs.0.member").string()).isEqualTo(source.toString());
+      assertThat(at(backups, "runs.0.asOf").int64()).isEqualTo(asOf);
+      assertThat(backups.get("newestAgeSeconds").int64()).isBetween(61L, 70L);
+    }
+  }
+
+  @Test
+  void aBackupThatBreaksOffDoesNotCount() {
+    set.primary().ok("{insert: 'c', documents: [{}]}");
+    BackupTool tool = new BackupTool(set);
+    tool.failing = request -> request.has("read");
+    tool.start(set.primary(), 0);
+    tool.until(() -> tool.opened.size() == 2);
+    assertThat(backups(set.primary()).toString()).isEqualTo("{\"inProgress\": 1, \"runs\": []}");
+  }
+}
