@@ -12,6 +12,7 @@
  * <p>{@link io.tapdb.election.config} is the configuration of a set, {@link
  * io.tapdb.election.message} the messages between its members. {@link io.tapdb.election.core} is
  * the state machine that applies these rules, and {@link io.tapdb.election.view} has snapshots of
- * its state for status commands.
+ * its state for status commands. {@link io.tapdb.election.forming} founds and joins a set from a
+ * list of members.
  */
 package io.tapdb.election;
