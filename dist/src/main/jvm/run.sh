@@ -115,7 +115,7 @@ start_rehearsal() {
   class_path "$directory"
   node_flags
   with_natives "$directory"
-  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/node" -cp "$class_path" \
+  TAPDB_MEMBERS='' "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/node" -cp "$class_path" \
     io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
     </dev/null >"$directory/node.log" 2>&1 9>&- &
   node=$!

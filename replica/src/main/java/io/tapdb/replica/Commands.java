@@ -116,6 +116,7 @@ import io.tapdb.replica.command.replset.ReplSetRequestVotesCommand;
 import io.tapdb.replica.command.replset.ReplSetResizeOplogCommand;
 import io.tapdb.replica.command.replset.ReplSetStepDownCommand;
 import io.tapdb.replica.command.replset.ReplSetStepUpCommand;
+import io.tapdb.replica.command.replset.ReplSetSurveyCommand;
 import io.tapdb.replica.command.replset.ReplSetSyncFromCommand;
 import io.tapdb.replica.command.replset.ReplSetTestEgressCommand;
 import io.tapdb.replica.command.replset.SetFacts;
@@ -408,6 +409,7 @@ public final class Commands {
         new ReplSetTestEgressCommand(member),
         new ReplSetAbortPrimaryCatchUpCommand(member),
         new ReplSetHeartbeatCommand(member),
+        new ReplSetSurveyCommand(member),
         new ReplSetRequestVotesCommand(member));
   }
 }

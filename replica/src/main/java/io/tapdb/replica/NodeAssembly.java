@@ -3,6 +3,8 @@ package io.tapdb.replica;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.election.config.MemberList;
+import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.CoreSettings;
 import io.tapdb.election.core.ElectionCore;
 import io.tapdb.election.core.StartFacts;
@@ -13,11 +15,13 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
+import io.tapdb.replica.data.BsonDocuments;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.history.LogTap;
 import io.tapdb.replica.link.feed.FeedContext;
 import io.tapdb.replica.link.feed.Feeds;
+import io.tapdb.replica.member.Forming;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.member.MemberSetup;
 import io.tapdb.replica.member.Membership;
@@ -93,7 +97,7 @@ final class NodeAssembly {
                     new RedactingLog(log, parameters.redactClientLogData::get),
                     parameters::logLevels));
     this.files = new MemberFiles(ports.oplogDisk());
-    checkMemberLogin();
+    checkStoredSet();
     if (settings.isMember() && !files.readOnlyBackup().isEmpty()) {
       throw new IOException("these data were restored with --read-only; start without --replSet");
     }
@@ -106,14 +110,33 @@ final class NodeAssembly {
             ports.random(), ports.clock(), settings.limits().openCursors(), memory.cursors());
   }
 
-  private void checkMemberLogin() throws IOException {
-    if (settings.isMember() && !ports.process().transport().allowsOtherMembers()) {
-      Doc config = files.config();
-      if (config != null && config.get("members").doc().has("1")) {
-        throw new IOException(
-            "with --auth, a member of a set with several members needs --keyFile or x.509; see"
-                + " docs/tls.md");
-      }
+  /** Refuses the directory of another set before recovery changes anything in it. */
+  private void checkStoredSet() throws IOException {
+    Doc stored = settings.isMember() ? files.config() : null;
+    if (stored == null) {
+      return;
+    }
+    SetConfig config = SetConfig.parse(BsonDocuments.tree(stored));
+    if (!config.name().equals(settings.setName())) {
+      throw new IOException(
+          "the data directory belongs to a member of the set '"
+              + config.name()
+              + "', and a node belongs to one set only: start it with --replSet "
+              + config.name()
+              + ", or on an empty directory");
+    }
+    MemberList members = MemberList.of(config);
+    if (!settings.members().isEmpty()
+        && members.hosts().stream().noneMatch(settings.members()::has)) {
+      throw new IOException(
+          "the data directory belongs to a set of "
+              + members
+              + ", none of which is in --members: correct the list, or start on an empty directory");
+    }
+    if (members.hosts().size() > 1 && !ports.process().transport().allowsOtherMembers()) {
+      throw new IOException(
+          "with --auth, a member of a set with several members needs --keyFile or x.509; see"
+              + " docs/tls.md");
     }
   }
 
@@ -129,6 +152,7 @@ final class NodeAssembly {
     ReplicaNode node = node(member);
     log.listen(node.history()::logged);
     member.start();
+    Forming.start(member, ports, rules.founding());
     return node;
   }
 
@@ -204,6 +228,7 @@ final class NodeAssembly {
     return new Member(
         new MemberSetup(
             settings.setName(),
+            settings.members(),
             processId(),
             files,
             data.levels(),

@@ -229,6 +229,7 @@ public final class ReplicaNode implements AutoCloseable {
   public boolean isReady() {
     Membership member = context.member();
     return !context.shutdownState().hasBegun()
+        && !context.access().awaitsFirstUser()
         && (!member.isInSet()
             || readiness.check(member.view().core(), member.progress().own().applied()));
   }

@@ -2,6 +2,7 @@
 package io.tapdb.replica;
 
 import io.tapdb.election.core.VotingRule;
+import io.tapdb.election.forming.FoundingRule;
 import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.replica.changestream.StreamRules;
@@ -18,6 +19,7 @@ import io.tapdb.replica.sync.CommitRule;
  * @param streams what change streams show
  * @param feeds what links are sent
  * @param links what makes a link apply each change once
+ * @param founding when a new set may be founded
  */
 public record SafetyRules(
     VotingRule voting,
@@ -25,7 +27,8 @@ public record SafetyRules(
     TransactionRules transactions,
     StreamRules streams,
     FeedRules feeds,
-    LinkRules links) {
+    LinkRules links,
+    FoundingRule founding) {
   public static final SafetyRules SOUND =
       new SafetyRules(
           VotingRule.RULES,
@@ -33,35 +36,41 @@ public record SafetyRules(
           TransactionRules.SOUND,
           StreamRules.SOUND,
           FeedRules.SOUND,
-          LinkRules.SOUND);
+          LinkRules.SOUND,
+          FoundingRule.SOUND);
 
   /** Returns these rules with another way to vote. */
   public SafetyRules with(VotingRule other) {
-    return new SafetyRules(other, commit, transactions, streams, feeds, links);
+    return new SafetyRules(other, commit, transactions, streams, feeds, links, founding);
   }
 
   /** Returns these rules with another way to commit entries. */
   public SafetyRules with(CommitRule other) {
-    return new SafetyRules(voting, other, transactions, streams, feeds, links);
+    return new SafetyRules(voting, other, transactions, streams, feeds, links, founding);
   }
 
   /** Returns these rules with others for transactions. */
   public SafetyRules with(TransactionRules other) {
-    return new SafetyRules(voting, commit, other, streams, feeds, links);
+    return new SafetyRules(voting, commit, other, streams, feeds, links, founding);
   }
 
   /** Returns these rules with others for change streams. */
   public SafetyRules with(StreamRules other) {
-    return new SafetyRules(voting, commit, transactions, other, feeds, links);
+    return new SafetyRules(voting, commit, transactions, other, feeds, links, founding);
   }
 
   /** Returns these rules with others for feeds. */
   public SafetyRules with(FeedRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, other, links);
+    return new SafetyRules(voting, commit, transactions, streams, other, links, founding);
   }
 
   /** Returns these rules with others for the targets of links. */
   public SafetyRules with(LinkRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, feeds, other);
+    return new SafetyRules(voting, commit, transactions, streams, feeds, other, founding);
+  }
+
+  /** Returns these rules with another one for founding a set. */
+  public SafetyRules withFounding(FoundingRule other) {
+    return new SafetyRules(voting, commit, transactions, streams, feeds, links, other);
   }
 }

@@ -72,11 +72,7 @@ final class StartCommand implements Callable<Integer> {
   @Option(names = "--bind_ip_all", description = "listens on all addresses of this machine")
   private boolean bindIpAll;
 
-  @Option(
-      names = "--replSet",
-      paramLabel = "NAME",
-      description = "name of the replica set that this node belongs to (default: none, standalone)")
-  private String replSet;
+  @Mixin private SetOptions setOptions;
 
   @Option(
       names = "--oplogSize",
@@ -166,9 +162,8 @@ final class StartCommand implements Callable<Integer> {
     ConfigFile file = ConfigFile.NONE;
     try {
       file = config == null ? file : ConfigFile.read(config);
-      ServerOptions options = options(file.options());
+      ServerOptions options = setOptions.addMembers(options(file.options()), file.options());
       HttpPorts http = httpPorts(file.options());
-      http.check(options);
       AuditOptions.Wanted audited = audit.wanted(file.options()).orElse(null);
       ServerLog log = ServerLog.open(options.logFile(), rotation(file.options().get("logRotate")));
       if (audited != null) {
@@ -176,6 +171,8 @@ final class StartCommand implements Callable<Integer> {
       }
       signal.setLog(log);
       warnOf(file, log);
+      OwnNames.await(options, log);
+      http.check(options);
       NodeProcess process =
           NodeProcess.start(options, spec.commandLine().getParseResult().originalArgs(), log);
       end.setNode(process);
@@ -264,7 +261,7 @@ final class StartCommand implements Callable<Integer> {
     }
     String logFile = choose(logpath == null ? null : logpath.toString(), file.get("logpath"), null);
     return new ServerOptions(
-        setName(file.get("replSet")),
+        setOptions.name(file),
         Path.of(directory),
         (int) number("--port", port, file.get("port"), ServerOptions.DEFAULT_PORT, 65_535),
         bindAddress(file.get("bind_ip")),
@@ -296,16 +293,6 @@ final class StartCommand implements Callable<Integer> {
             () ->
                 new ParameterException(
                     spec.commandLine(), "--logRotate is rename or reopen, not " + how));
-  }
-
-  private String setName(String fromFile) {
-    String name = choose(replSet, fromFile, "");
-    boolean given = replSet != null || fromFile != null;
-    if (given && (name.isBlank() || name.contains("/"))) {
-      throw new ParameterException(
-          spec.commandLine(), "--replSet takes the name of a set, not '" + name + "'");
-    }
-    return name;
   }
 
   private String bindAddress(String fromFile) {

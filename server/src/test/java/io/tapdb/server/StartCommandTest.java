@@ -91,6 +91,30 @@ class StartCommandTest {
   }
 
   @Test
+  void aWrongListOfMembersIsRefusedByItsCause() throws IOException {
+    Map<String, String> lines =
+        Map.of(
+            "a,,b", "--members takes HOST:PORT separated by commas, not ''",
+            "a:1;b:2", "not 'a:1;b:2'",
+            "rs0/a,b", "not 'rs0/a'",
+            "a,a:27017", "names a:27017 twice",
+            "0.0.0.0", "nobody can connect",
+            "a,localhost", "other machines cannot reach localhost",
+            "localhost:1,localhost:2", "does not name this node, whose --port is 27017",
+            "a,b --auth", "needs --keyFile");
+    lines.forEach(
+        (options, cause) -> {
+          List<String> line =
+              new ArrayList<>(List.of("--dbpath", dbpath(), "--replSet", "rs0", "--members"));
+          line.addAll(List.of(options.split(" ")));
+          assertThat(refused(line.toArray(String[]::new))).contains(cause);
+        });
+    assertThat(refused("--dbpath", dbpath(), "--config", config("replication: {members: [a, b]}")))
+        .contains("replication.members needs --replSet");
+    assertThat(directory.resolve("data")).doesNotExist();
+  }
+
+  @Test
   void theOptionsOfTheAuditLogAreChecked() throws IOException {
     String kind = "--auditDestination";
     assertThat(refused("--dbpath", dbpath(), "--auditPath", "a")).contains("without " + kind);

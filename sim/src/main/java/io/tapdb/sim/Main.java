@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim;
 
+import io.tapdb.sim.forming.FormingSimulation;
 import io.tapdb.sim.member.Durability;
 import io.tapdb.sim.member.MemberTable;
 import io.tapdb.sim.report.Violation;
@@ -61,6 +62,12 @@ public final class Main implements Callable<Integer> {
       description = "compares a time series collection of a set with an ordinary one")
   private boolean series;
 
+  @Option(
+      names = "--forming",
+      description =
+          "simulates nodes that form and grow their set from a list, and lose their disks")
+  private boolean forming;
+
   @Option(names = "--log", description = "shows what the members of a set write to their logs")
   private boolean log;
 
@@ -87,6 +94,11 @@ public final class Main implements Callable<Integer> {
     if ((auth || links || backups || series) && members == ALONE) {
       String option = auth ? "--auth" : links ? "--links" : backups ? "--backups" : "--series";
       System.err.println("tapdb sim: " + option + " needs a set: add --members N");
+      return 2;
+    }
+    if (forming && (members == ALONE || auth || links || backups || series || table || steps > 0)) {
+      System.err.println(
+          "tapdb sim: --forming needs --members N, and goes with no other kind of run, --steps or --table");
       return 2;
     }
     int failed = 0;
@@ -139,7 +151,7 @@ public final class Main implements Callable<Integer> {
     if (table) {
       settings = settings.withTable(Main::show);
     }
-    return SetSimulation.run(settings).summary();
+    return forming ? FormingSimulation.run(settings) : SetSimulation.run(settings).summary();
   }
 
   private static void show(String line) {

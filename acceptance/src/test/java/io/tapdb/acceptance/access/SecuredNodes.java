@@ -8,6 +8,7 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.tapdb.perf.node.ChildProcess;
+import io.tapdb.perf.node.JvmFlags;
 import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.Ports;
 import io.tapdb.perf.set.TestCluster;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +63,7 @@ public final class SecuredNodes implements AutoCloseable {
   private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
   private final List<MongoClient> clients = new CopyOnWriteArrayList<>();
   private final Map<String, MongoClient> shared = new ConcurrentHashMap<>();
+  private final Map<String, String> variables = new HashMap<>();
   private TestCa ca;
   private boolean isSet;
   private boolean clientsUseTls;
@@ -100,7 +103,7 @@ public final class SecuredNodes implements AutoCloseable {
     return this;
   }
 
-  private CompletableFuture<Void> startSoon(int member, List<String> options) {
+  CompletableFuture<Void> startSoon(int member, List<String> options) {
     return CompletableFuture.runAsync(
         () -> {
           try {
@@ -133,7 +136,19 @@ public final class SecuredNodes implements AutoCloseable {
     arguments.addAll(isSet ? List.of("--replSet", SET) : List.of());
     arguments.addAll(options);
     clientsUseTls |= options.contains("requireTLS");
-    processes.put(member, NodeUnderTest.process(arguments, jvmFlags));
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.putAll(JvmFlags.forLauncher(jvmFlags));
+    processes.put(member, NodeUnderTest.process(environment, arguments));
+  }
+
+  /** Nodes that start from now on have these variables in their environment. */
+  void withVariables(Map<String, String> more) {
+    variables.putAll(more);
+  }
+
+  /** Nodes that start from now on resolve names by this file only. */
+  void withHosts(Path file) {
+    jvmFlags.add("-Djdk.net.hosts.file=" + file);
   }
 
   /** Nodes that start from now on hold their whole heap at once, so it adds nothing to growth. */
@@ -308,7 +323,7 @@ public final class SecuredNodes implements AutoCloseable {
     return directory.resolve("m" + member);
   }
 
-  private Path logFile(int member) {
+  Path logFile(int member) {
     return directory.resolve("m" + member + ".log");
   }
 

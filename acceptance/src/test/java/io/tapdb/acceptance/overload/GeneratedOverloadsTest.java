@@ -58,7 +58,8 @@ class GeneratedOverloadsTest {
           "_cloneRelay",
           "_memoryDocuments",
           "_replSetCheckpoint",
-          "_replSetHasEntries");
+          "_replSetHasEntries",
+          "_replSetSurvey");
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;

@@ -15,7 +15,7 @@ public final class JvmFlags {
   private JvmFlags() {}
 
   /** An environment in which the launcher adds these flags to its own and the user's. */
-  static Map<String, String> forLauncher(List<String> flags) {
+  public static Map<String, String> forLauncher(List<String> flags) {
     String users = System.getenv().getOrDefault(OF_LAUNCHER, "");
     return flags.isEmpty()
         ? Map.of()

@@ -59,6 +59,10 @@ final class ConfigChange {
     this.outbox = outbox;
   }
 
+  boolean isBusy() {
+    return busy;
+  }
+
   /** Initiates a set with this node. */
   void initiate(SetConfig given, AdminReply answer) {
     if (busy) {
@@ -94,6 +98,24 @@ final class ConfigChange {
                     member.search(),
                     member.core().heartbeat(),
                     hint()));
+  }
+
+  /** Initiates a set without asking its members, since a survey has found them all free. */
+  void found(SetConfig config, AdminReply answer) {
+    busy = true;
+    AdminReply last = ending(answer);
+    member
+        .search()
+        .findOnce(
+            config,
+            place -> {
+              if (place < 0) {
+                last.refused(
+                    new TapdbException(ErrorCode.NODE_NOT_FOUND, "this node cannot reach itself"));
+              } else {
+                begin(config, last);
+              }
+            });
   }
 
   private NotFoundHint hint() {

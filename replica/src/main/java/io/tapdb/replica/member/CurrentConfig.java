@@ -53,7 +53,7 @@ final class CurrentConfig {
   /**
    * Loads the stored configuration, if there is one; on any thread.
    *
-   * @throws IOException if it belongs to another set or is damaged; the message says what to do
+   * @throws IOException if it is damaged; the message says what to do
    */
   void load() throws IOException {
     Doc onDisk = setup.files().config();
@@ -61,14 +61,6 @@ final class CurrentConfig {
       return;
     }
     SetConfig found = SetConfig.parse(BsonDocuments.tree(onDisk));
-    if (!found.name().equals(setup.setName())) {
-      throw new IOException(
-          "the data directory belongs to a member of the set '"
-              + found.name()
-              + "', and a node belongs to one set only: start it with --replSet "
-              + found.name()
-              + ", or on an empty directory");
-    }
     member.execute(
         () -> {
           stored = found;
@@ -79,6 +71,11 @@ final class CurrentConfig {
   /** Whether there is a configuration, even if it is still being searched for this member. */
   boolean exists() {
     return stored != null;
+  }
+
+  /** Whether there is a configuration, even if it is not stored yet. */
+  boolean isKnown() {
+    return stored != null || lookedUp != null;
   }
 
   /** Installs a configuration as soon as this member's place in it is known. */

@@ -159,7 +159,10 @@ final class EffectRunner {
   }
 
   private void adopt(SetConfig config) {
-    if (config.name().equals(member.setName())) {
+    // nobody has asked for data from elsewhere, such as a restored backup, to be put into this set
+    boolean hasOtherData =
+        !member.listed().isEmpty() && !member.config().exists() && member.hasData();
+    if (config.name().equals(member.setName()) && !hasOtherData) {
       member.config().adopt(config);
     }
   }

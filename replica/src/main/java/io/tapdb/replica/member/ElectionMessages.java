@@ -21,6 +21,7 @@ import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Sends the messages of the election core to other members and turns their answers into events. */
@@ -40,6 +41,7 @@ final class ElectionMessages {
   private final Consumer<Event> events;
   private final int known;
   private final ReportedLevels reported;
+  private final AtomicInteger fetches = new AtomicInteger();
 
   /**
    * Creates the sender.
@@ -98,8 +100,14 @@ final class ElectionMessages {
         });
   }
 
+  /** Whether a configuration may be on its way here. */
+  boolean fetchesConfig() {
+    return fetches.get() > 0;
+  }
+
   /** Requests the configuration of a host. */
   void config(HostPort to, HeartbeatRequest request) {
+    fetches.incrementAndGet();
     heartbeat(
         to,
         request,
@@ -108,11 +116,13 @@ final class ElectionMessages {
           @Override
           public void answered(HeartbeatReply reply) {
             events.accept(new Event.ConfigReceived(reply));
+            fetches.decrementAndGet();
           }
 
           @Override
           public void failed(String reason) {
             // no retry: its next heartbeat triggers another request
+            fetches.decrementAndGet();
           }
         });
   }

@@ -8,6 +8,7 @@ import io.tapdb.election.VoteRecord;
 import io.tapdb.election.config.ConfigRefusal;
 import io.tapdb.election.config.ConfigRules;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.MemberList;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.CoreSettings;
 import io.tapdb.election.core.ElectionCore;
@@ -15,6 +16,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.HeartbeatRequest;
 import io.tapdb.election.message.LogPositions;
+import io.tapdb.election.message.NodeReport;
 import io.tapdb.election.message.Position;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
@@ -106,7 +108,7 @@ public final class Member implements Membership, DataEvents {
   /**
    * Loads the stored configuration, if there is one.
    *
-   * @throws IOException if it belongs to another set or is damaged; the message says what to do
+   * @throws IOException if it is damaged; the message says what to do
    */
   public void start() throws IOException {
     config.load();
@@ -229,6 +231,10 @@ public final class Member implements Membership, DataEvents {
     return data;
   }
 
+  boolean hasData() {
+    return !data.oplogPositions().written().opTime().equals(OpTime.NULL);
+  }
+
   RequiredLevels levels() {
     return setup.levels();
   }
@@ -336,6 +342,16 @@ public final class Member implements Membership, DataEvents {
     Optional<ObjectId> own = view.config().flatMap(config -> config.settings().replicaSetId());
     boolean sameId = own.isEmpty() || question.setId().isEmpty() || own.equals(question.setId());
     return sameId && question.request().setName().equals(setup.setName());
+  }
+
+  @Override
+  public MemberList listed() {
+    return setup.listed();
+  }
+
+  @Override
+  public void describe(Consumer<NodeReport> reply) {
+    new OwnReport(this, outbox).send(reply);
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.member;
 
+import io.tapdb.election.config.MemberList;
 import io.tapdb.election.core.CoreSettings;
 import io.tapdb.election.core.ElectionCore;
 import io.tapdb.replica.data.MemberFiles;
@@ -17,6 +18,7 @@ import org.bson.types.ObjectId;
  * What a member is started with; shared by the classes that make it up.
  *
  * @param setName the set it was started for
+ * @param listed the members it was started with
  * @param processId different at each start of the process
  * @param files its persistent state
  * @param levels the feature levels that its data require
@@ -29,6 +31,7 @@ import org.bson.types.ObjectId;
  */
 public record MemberSetup(
     String setName,
+    MemberList listed,
     ObjectId processId,
     MemberFiles files,
     RequiredLevels levels,

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.member;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.MemberList;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.Event;
 import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.HeartbeatRequest;
+import io.tapdb.election.message.NodeReport;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
 import io.tapdb.replica.level.ReportedLevels;
@@ -88,6 +92,16 @@ public interface Membership {
   void heartbeat(HeartbeatRequest request, Consumer<HeartbeatReply> reply);
 
   void vote(VoteMessage question, Consumer<VoteReply> reply);
+
+  /** The members that this node was started with. */
+  default MemberList listed() {
+    return MemberList.NONE;
+  }
+
+  /** Answers a node that looks for its set. */
+  default void describe(Consumer<NodeReport> reply) {
+    throw new TapdbException(ErrorCode.NO_REPLICATION_ENABLED, "not running with --replSet");
+  }
 
   /**
    * Initiates a set with this node as its first member.

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.write.WriteListener;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.auth.account.AccountDamage;
 import io.tapdb.replica.auth.account.AccountFields;
@@ -65,8 +66,10 @@ public final class RequestedUsers {
     UserRequests.FirstUser first = requests.firstUser().orElse(null);
     UserRequests.Reset reset = requests.reset().orElse(null);
     if (first != null && !isTooLate(first)) {
-      Doc fields = firstFields(first);
-      whenLeading(() -> create(first, fields));
+      if (node.member().formerSet().isEmpty()) {
+        access.expectFirstUser();
+      }
+      awaitFirst(first, firstFields(first), null);
     }
     if (reset != null) {
       warn(
@@ -78,18 +81,46 @@ public final class RequestedUsers {
     }
   }
 
-  private void whenLeading(Runnable task) {
-    Membership member = node.member();
-    if (member.isInSet() ? member.view().isWritable() : member.formerSet().isEmpty()) {
-      task.run();
+  /**
+   * Creates the first user if this node leads and has none. That ends when users can no longer be
+   * rolled back, so a later failover does not bring back one that was dropped.
+   *
+   * @param seenAt an entry at which this node had users, or null
+   */
+  private void awaitFirst(UserRequests.FirstUser first, Doc fields, OpTime seenAt) {
+    access.directory().refresh();
+    OpTime committed = node.member().progress().committed().opTime();
+    // a commit point of another term says nothing about that entry
+    boolean isOfTerm = seenAt != null && seenAt.term() == committed.term();
+    if (isOfTerm && !seenAt.isAfter(committed)) {
+      return;
+    }
+    if (!access.directory().current().isEmpty()) {
+      OpTime at = isOfTerm ? seenAt : node.engine().published();
+      soon(() -> awaitFirst(first, fields, at));
+    } else if (leads()) {
+      create(first, fields);
     } else {
-      later(task);
+      soon(() -> awaitFirst(first, fields, null));
     }
   }
 
-  private void later(Runnable task) {
+  private boolean leads() {
+    Membership member = node.member();
+    return member.isInSet() ? member.view().isWritable() : member.formerSet().isEmpty();
+  }
+
+  private void whenLeading(Runnable task) {
+    if (leads()) {
+      task.run();
+    } else {
+      soon(() -> whenLeading(task));
+    }
+  }
+
+  private void soon(Runnable task) {
     if (!node.shutdownState().hasBegun()) {
-      node.workers().schedule(RETRY_MILLIS, () -> whenLeading(task));
+      node.workers().schedule(RETRY_MILLIS, task);
     }
   }
 
@@ -134,9 +165,6 @@ public final class RequestedUsers {
   }
 
   private void create(UserRequests.FirstUser first, Doc fields) {
-    if (isTooLate(first)) {
-      return;
-    }
     change(
         edit -> {
           UserEdits users = new UserEdits(edit, access.random());
@@ -151,7 +179,7 @@ public final class RequestedUsers {
                     LOG_FIRST_USER,
                     "Created the first user",
                     facts(nameOf(first))),
-        () -> create(first, fields));
+        () -> awaitFirst(first, fields, null));
   }
 
   private void reset(UserRequests.Reset reset) {
@@ -159,7 +187,7 @@ public final class RequestedUsers {
     change(
         edit -> refusal.set(reset(reset, edit)),
         () -> finish(reset, refusal.get()),
-        () -> reset(reset));
+        () -> whenLeading(() -> reset(reset)));
   }
 
   /** Returns why the reset is not carried out, or an empty string. */
@@ -227,12 +255,12 @@ public final class RequestedUsers {
                             at,
                             operation,
                             error ->
-                                (error == null ? onWorker : (Runnable) () -> later(again)).run());
+                                (error == null ? onWorker : (Runnable) () -> soon(again)).run());
                   } else {
                     node.data().waiters().await(at, onWorker);
                   }
                 },
-                failure -> later(again)));
+                failure -> soon(again)));
   }
 
   private static DocWriter facts(QualifiedName user) {

@@ -15,7 +15,8 @@ public record HeapStores(
     StableStore localStore,
     RollbackFiles rollbackFiles,
     DirectoryMark mark,
-    Supplier<RecordCache> caches)
+    Supplier<RecordCache> caches,
+    UserRequests userRequests)
     implements StoreFiles {
   private static final long CACHE_BYTES = 8 << 20;
 
@@ -26,7 +27,8 @@ public record HeapStores(
         localStore,
         rollbackFiles,
         DirectoryMark.NONE,
-        () -> new CaffeineCache(CACHE_BYTES));
+        () -> new CaffeineCache(CACHE_BYTES),
+        UserRequests.NONE);
   }
 
   @Override

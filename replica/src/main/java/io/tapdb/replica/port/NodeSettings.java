@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
+import io.tapdb.election.config.MemberList;
 import io.tapdb.oplog.OplogSettings;
 import java.util.Map;
 
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param limits limits on requests, clients and memory
  * @param parameters initial parameter values by name, as text
  * @param access how access is controlled
+ * @param members the hosts with which it forms its set
  */
 public record NodeSettings(
     String setName,
@@ -24,7 +26,43 @@ public record NodeSettings(
     boolean volatileStore,
     Limits limits,
     Map<String, String> parameters,
-    AccessSettings access) {
+    AccessSettings access,
+    MemberList members) {
+  /** Settings without a list of members. */
+  public NodeSettings(
+      String setName,
+      long heapBytes,
+      OplogSettings oplog,
+      double oplogMinRetentionHours,
+      boolean volatileStore,
+      Limits limits,
+      Map<String, String> parameters,
+      AccessSettings access) {
+    this(
+        setName,
+        heapBytes,
+        oplog,
+        oplogMinRetentionHours,
+        volatileStore,
+        limits,
+        parameters,
+        access,
+        MemberList.NONE);
+  }
+
+  /** A copy with another list of members. */
+  public NodeSettings withMembers(MemberList other) {
+    return new NodeSettings(
+        setName,
+        heapBytes,
+        oplog,
+        oplogMinRetentionHours,
+        volatileStore,
+        limits,
+        parameters,
+        access,
+        other);
+  }
 
   /** A copy with other access control. */
   public NodeSettings withAccess(AccessSettings other) {
@@ -36,7 +74,8 @@ public record NodeSettings(
         volatileStore,
         limits,
         parameters,
-        other);
+        other,
+        members);
   }
 
   /** Whether the node was started as a member of a set. */

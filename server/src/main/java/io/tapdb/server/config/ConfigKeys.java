@@ -13,6 +13,7 @@ final class ConfigKeys {
   static final String ENGINE = "storage.engine";
   static final String AUDIT_FILTER = "auditLog.filter";
   static final String LOG_ROTATE = "systemLog.logRotate";
+  static final String MEMBERS = "replication.members";
   static final String BIND_IP = "net.bindIp";
   static final String ALL_ADDRESSES = "net.bindIpAll";
 
@@ -28,6 +29,7 @@ final class ConfigKeys {
           Map.entry("net.port", "port"),
           Map.entry(BIND_IP, "bind_ip"),
           Map.entry("replication.replSetName", "replSet"),
+          Map.entry(MEMBERS, "members"),
           Map.entry("replication.oplogSizeMB", "oplogSize"),
           Map.entry("storage.oplogMinRetentionHours", "oplogMinRetentionHours"),
           Map.entry(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.config;
 
+import io.tapdb.election.config.MemberList;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param logFile file to append log lines to, or null for standard output
  * @param parameters initial values of server parameters, as text
  * @param security logins and TLS
+ * @param members the hosts with which it forms its set
  */
 public record ServerOptions(
     String setName,
@@ -31,11 +33,57 @@ public record ServerOptions(
     String storageEngine,
     Path logFile,
     Map<String, String> parameters,
-    SecurityOptions security) {
+    SecurityOptions security,
+    MemberList members) {
   public static final int DEFAULT_PORT = 27017;
   public static final String DEFAULT_BIND_ADDRESS = "127.0.0.1";
   public static final String ROCKSDB = "rocksdb";
   public static final String MEMORY = "memory";
+
+  /** Options without a list of members. */
+  public ServerOptions(
+      String setName,
+      Path dataDirectory,
+      int port,
+      String bindAddress,
+      long oplogMegabytes,
+      double oplogMinRetentionHours,
+      long cacheMegabytes,
+      String storageEngine,
+      Path logFile,
+      Map<String, String> parameters,
+      SecurityOptions security) {
+    this(
+        setName,
+        dataDirectory,
+        port,
+        bindAddress,
+        oplogMegabytes,
+        oplogMinRetentionHours,
+        cacheMegabytes,
+        storageEngine,
+        logFile,
+        parameters,
+        security,
+        MemberList.NONE);
+  }
+
+  /** A copy with another list of members. */
+  public ServerOptions withMembers(MemberList other) {
+    return new ServerOptions(
+        setName,
+        dataDirectory,
+        port,
+        bindAddress,
+        oplogMegabytes,
+        oplogMinRetentionHours,
+        cacheMegabytes,
+        storageEngine,
+        logFile,
+        parameters,
+        security,
+        other);
+  }
 
   /** Whether the node runs on the memory engine. */
   public boolean isVolatile() {

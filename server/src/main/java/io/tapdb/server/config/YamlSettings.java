@@ -160,7 +160,7 @@ final class YamlSettings {
       throw settings.refused("gives no value for the key " + key, key, "");
     }
     if (value instanceof List<?> list) {
-      if (key.equals(SecuritySetting.MEMBER_ADDRESSES.key())) {
+      if (key.equals(SecuritySetting.MEMBER_ADDRESSES.key()) || key.equals(ConfigKeys.MEMBERS)) {
         return list.stream().map(String::valueOf).collect(Collectors.joining(","));
       }
       throw settings.refused(

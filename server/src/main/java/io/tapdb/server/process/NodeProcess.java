@@ -124,7 +124,8 @@ public final class NodeProcess implements AutoCloseable {
                 options.isVolatile(),
                 limits,
                 security.otherParameters(),
-                security.access()),
+                security.access(),
+                options.members()),
             ports(options, process));
     port.setConnectionListener(node.log());
     port.chargeTo(new ConnectionAccount(node.memory(), node.log(), System::nanoTime));

@@ -150,6 +150,9 @@ final class RealProcess implements ProcessFacts {
     if (!options.setName().isEmpty()) {
       shown.put("replSetName", options.setName());
     }
+    if (!options.members().isEmpty()) {
+      shown.put("members", options.members().toString());
+    }
     if (options.oplogMegabytes() > 0) {
       shown.put("oplogSizeMB", options.oplogMegabytes());
     }

@@ -107,6 +107,7 @@ public final class LocalMember {
             .redirectInput(new File("/dev/null"))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(directory.resolve(ERRORS).toFile());
+    builder.environment().remove("TAPDB_MEMBERS");
     builder
         .environment()
         .merge("TAPDB_JAVA_OPTS", javaOptions, (given, own) -> (own + " " + given).strip());

@@ -7,6 +7,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.port.HeapStores;
 import io.tapdb.replica.port.StoreFiles;
+import io.tapdb.replica.port.UserRequests;
 import io.tapdb.replica.sync.HeapRollbackFiles;
 import java.util.List;
 
@@ -20,8 +21,9 @@ final class HostDisks {
   private int data;
 
   /** The stores, opened by a process that supports feature levels up to this one. */
-  StoreFiles stores(int knownLevel) {
-    return new HeapStores(base, localBase, rollbackFiles, new Mark(knownLevel), HeapCache::new);
+  StoreFiles stores(int knownLevel, UserRequests userRequests) {
+    return new HeapStores(
+        base, localBase, rollbackFiles, new Mark(knownLevel), HeapCache::new, userRequests);
   }
 
   /** The feature level that the directory is marked with. */

@@ -18,6 +18,7 @@ import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.port.UserRequests;
 import io.tapdb.sim.net.Endpoint;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
@@ -51,6 +52,7 @@ public final class SimMember implements Endpoint {
   private final Set<HostPort> aliases = new HashSet<>();
   private HostDisks disks = new HostDisks();
   private NodeSettings settings;
+  private UserRequests userRequests = UserRequests.NONE;
   private int knownLevel = FeatureLevel.NEWEST;
   private boolean isFirstVersion;
   private boolean syncsSlowly;
@@ -102,6 +104,11 @@ public final class SimMember implements Endpoint {
   /** Changes how the node is started, from the next start on. */
   public void settings(NodeSettings next) {
     settings = next;
+  }
+
+  /** Changes what the node is asked about users, from the next start on. */
+  public void userRequests(UserRequests next) {
+    userRequests = next;
   }
 
   @Override
@@ -179,7 +186,7 @@ public final class SimMember implements Endpoint {
             settings,
             new NodePorts(
                 syncsSlowly ? new SimDisk(disks.log, threads::goOnMeanwhile) : disks.log,
-                disks.stores(knownLevel),
+                disks.stores(knownLevel, userRequests),
                 HeapSpill::new,
                 clock,
                 world.random(),

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.MemberList;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.CoreSettings;
 import io.tapdb.election.core.ElectionCore;
@@ -116,6 +117,7 @@ final class VotingHost implements Endpoint {
           new Member(
               new MemberSetup(
                   ElectionSimulation.SET_NAME,
+                  MemberList.NONE,
                   new ObjectId(1000 + place, runs),
                   files,
                   new RequiredLevels(DirectoryMark.NONE),

@@ -7,12 +7,14 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.MemberList;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogCursor;
 import io.tapdb.replica.ReplicaNode;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.UserRequests;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.testkit.FinalChecks;
@@ -21,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** One member of a {@link TestSet}, with a client that runs on the same host. */
 public final class TestMember {
@@ -31,6 +34,7 @@ public final class TestMember {
   private final SimMember host;
   private final Map<String, String> parameters;
   private final List<NodeLog.Event> events = new ArrayList<>();
+  private MemberList listed = MemberList.NONE;
 
   TestMember(TestSet set, MemberWorld world, Map<String, String> parameters) {
     this.set = set;
@@ -50,7 +54,9 @@ public final class TestMember {
 
   private void start(String setName) {
     host.settings(
-        MemberWorld.settings(setName, TestSet.OPLOG, parameters).withAccess(set.access()));
+        MemberWorld.settings(setName, TestSet.OPLOG, parameters)
+            .withAccess(set.access())
+            .withMembers(listed));
     try {
       host.start();
     } catch (IOException refused) {
@@ -66,6 +72,26 @@ public final class TestMember {
   /** Starts the process again. */
   public void restart() {
     start(set.name());
+  }
+
+  /** Starts the process again, from now on with that list of members. */
+  void restartListing(String members) {
+    if (isAlive()) {
+      kill();
+    }
+    listed = MemberList.parse(members);
+    restart();
+  }
+
+  /** Gives its later processes a first user. */
+  void firstUser(String name) {
+    host.userRequests(
+        new UserRequests() {
+          @Override
+          public Optional<FirstUser> firstUser() {
+            return Optional.of(new FirstUser(name, "a password"));
+          }
+        });
   }
 
   /** Starts the process again for a set of that name. */

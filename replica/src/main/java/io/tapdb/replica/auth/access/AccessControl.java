@@ -38,6 +38,7 @@ public final class AccessControl {
   private final Logins logins;
   private final AccountChanges changes;
   private final Authors authors;
+  private volatile boolean expectsFirstUser;
 
   /** Reads the users and roles from data that are open. */
   public AccessControl(
@@ -97,6 +98,16 @@ public final class AccessControl {
     return now;
   }
 
+  /** Notes that the node was started with a first user. */
+  public void expectFirstUser() {
+    expectsFirstUser = true;
+  }
+
+  /** Whether it was started with a first user, and its data have never had a user or role. */
+  public boolean awaitsFirstUser() {
+    return expectsFirstUser && cache.current().isUnused();
+  }
+
   /** Whether the connection may set the node up without a login. */
   public boolean isLocalhostExceptionOpen(Connection connection) {
     return whyNoLocalhostException(connection).isEmpty();
@@ -106,6 +117,9 @@ public final class AccessControl {
   public String whyNoLocalhostException(Connection connection) {
     if (cache.hadAccounts()) {
       return "a user or role has been created already";
+    }
+    if (expectsFirstUser && !member.listed().isEmpty()) {
+      return "this node was started with --members and a first user";
     }
     if (!parameters.enableLocalhostAuthBypass.get()) {
       return "the localhost exception is switched off (enableLocalhostAuthBypass)";

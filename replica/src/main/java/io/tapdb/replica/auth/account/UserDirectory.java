@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** All users and roles at one moment, in memory. Thread-safe; what it shows never changes. */
 public final class UserDirectory {
   private final long generation;
+  private final boolean hasSchema;
   private final Map<QualifiedName, User> users = new HashMap<>();
   private final Map<QualifiedName, Role> roles = new HashMap<>();
   private final Map<String, List<String>> databasesByName = new HashMap<>();
@@ -46,6 +47,7 @@ public final class UserDirectory {
         });
     stored.forEach(Role.STORED, document -> read(Role.STORED, document, () -> add(document)));
     byte[] shared = AuthSchema.secret(stored);
+    this.hasSchema = shared != null;
     // users that were inserted directly came without a secret; their keys are as hard to guess
     this.secret =
         shared != null ? shared : (first.isEmpty() ? Doc.EMPTY : first.getFirst()).toByteArray();
@@ -82,6 +84,11 @@ public final class UserDirectory {
   /** Whether there is no user and no role, not even a malformed one. */
   public boolean isEmpty() {
     return users.isEmpty() && roles.isEmpty() && malformed.isEmpty();
+  }
+
+  /** Whether it is empty, and not because all users and roles were dropped. */
+  public boolean isUnused() {
+    return isEmpty() && !hasSchema;
   }
 
   /** The documents that were left out, each with what is wrong with it. */

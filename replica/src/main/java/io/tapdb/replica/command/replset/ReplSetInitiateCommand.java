@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.command.Arguments;
@@ -31,6 +33,12 @@ public final class ReplSetInitiateCommand extends SetCommand {
     boolean some = given.isDocument() && !given.doc().isEmpty();
     if (!some && !given.isDocument() && !given.isNullish() && !given.isNumber()) {
       throw arguments.wrongType("replSetInitiate", given, "object");
+    }
+    if (!member().listed().isEmpty() && member().view().config().isEmpty()) {
+      throw new TapdbException(
+          ErrorCode.ILLEGAL_OPERATION,
+          "this node was started with --members, so it founds or joins its set by itself; its log"
+              + " says what it waits for");
     }
     SetConfig config = some ? reachable(config(given.doc()), transport) : null;
     member().initiate(config, answer(invocation, "info2"));

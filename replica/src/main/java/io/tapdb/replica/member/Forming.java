@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.member;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.MemberList;
+import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.forming.Formation;
+import io.tapdb.election.forming.FoundingRule;
+import io.tapdb.election.forming.Move;
+import io.tapdb.election.forming.Survey;
+import io.tapdb.election.message.MessageException;
+import io.tapdb.election.message.NodeReport;
+import io.tapdb.replica.data.BsonDocuments;
+import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.port.AdminReply;
+import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.NodePorts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Brings a node that was started with a list of members into its set: surveys the hosts and does
+ * what {@link Formation} decides, until the node is a member or learns that it was removed. It
+ * changes a set only as an operator would, by initiating it or by {@code replSetReconfig}.
+ *
+ * <p>Confined to the member's executor.
+ */
+public final class Forming {
+  private static final int LOG_WAITS = 7310440;
+  private static final int LOG_STUCK = 7310441;
+  private static final int LOG_FOUNDED = 7310442;
+  private static final int LOG_ADDED = 7310443;
+  private static final int LOG_MISMATCH = 7310444;
+  private static final long ANSWER_MILLIS = 5000;
+  private static final long PAUSE_MILLIS = 500;
+
+  /** Time for the heartbeat of a member that the list lacks, before a set is founded. */
+  private static final long LISTEN_MILLIS = 3000;
+
+  private final Member member;
+  private final NodePorts ports;
+  private final FoundingRule rule;
+  private final long begunMillis;
+  private Survey last = Survey.NONE;
+  private String lastReason = "";
+  private String loggedReason = "";
+
+  private Forming(Member member, NodePorts ports, FoundingRule rule) {
+    this.member = member;
+    this.ports = ports;
+    this.rule = rule;
+    this.begunMillis = nowMillis();
+  }
+
+  /** Begins with a member that has been started; does nothing if it has no list. */
+  public static void start(Member member, NodePorts ports, FoundingRule rule) {
+    if (!member.listed().isEmpty()) {
+      new Forming(member, ports, rule).surveyLater();
+    }
+  }
+
+  private long nowMillis() {
+    return ports.clock().nanos() / 1_000_000;
+  }
+
+  private void surveyLater() {
+    ports.workers().reserve().schedule(PAUSE_MILLIS, () -> resume(() -> new Round().begin()));
+  }
+
+  private void resume(Runnable task) {
+    member.execute(
+        () -> {
+          if (!member.isClosed()) {
+            task.run();
+          }
+        });
+  }
+
+  private void decide(NodeReport own, Survey survey) {
+    Move move = Formation.next(own, last, survey, rule);
+    last = survey;
+    switch (move) {
+      case Move.Found found -> found(found.config());
+      case Move.Join join -> join(join.primary(), join.config());
+      case Move.Wait wait -> waitFor(wait.reason());
+      case Move.Stuck stuck -> stuck(stuck.cause());
+      case Move.Done done ->
+          done.mismatch()
+              .ifPresent(
+                  cause ->
+                      warn(
+                          LOG_MISMATCH,
+                          "The list of members does not match the set, which stays as it is",
+                          cause));
+    }
+  }
+
+  private void found(SetConfig config) {
+    if (nowMillis() - begunMillis < LISTEN_MILLIS) {
+      surveyLater();
+      return;
+    }
+    member
+        .change()
+        .found(
+            config,
+            AdminReply.of(
+                note -> resume(() -> changed(LOG_FOUNDED, "Founded the set", config)),
+                why -> resume(() -> waitFor(why.getMessage()))));
+  }
+
+  /** The primary refuses the proposal by its version if the set has changed since the survey. */
+  private void join(HostPort primary, SetConfig config) {
+    Doc command =
+        new DocWriter()
+            .put("replSetReconfig", BsonDocuments.bytes(config.toPublicBson()))
+            .put("maxTimeMS", ANSWER_MILLIS)
+            .build();
+    call(
+        primary,
+        command,
+        reply -> changed(LOG_ADDED, "Added this node to the set", config),
+        reason -> waitFor(primary + " has not added this node: " + reason));
+  }
+
+  private void changed(int id, String message, SetConfig config) {
+    ports
+        .log()
+        .info(
+            NodeLog.Component.REPL,
+            id,
+            message,
+            new DocWriter().put("members", MemberList.of(config).toString()));
+    waitFor("");
+  }
+
+  private void waitFor(String reason) {
+    if (isNews(reason)) {
+      ports
+          .log()
+          .info(
+              NodeLog.Component.REPL,
+              LOG_WAITS,
+              "Waiting for the listed members",
+              new DocWriter().put("reason", reason));
+    }
+    surveyLater();
+  }
+
+  private void stuck(String cause) {
+    if (isNews(cause)) {
+      warn(LOG_STUCK, "This node can neither found nor join its set", cause);
+    }
+    surveyLater();
+  }
+
+  private void warn(int id, String message, String cause) {
+    ports.log().warn(NodeLog.Component.REPL, id, message, new DocWriter().put("reason", cause));
+  }
+
+  /** A reason is logged once, when a second survey confirms it: one may catch nodes in a change. */
+  private boolean isNews(String reason) {
+    boolean isNews = !reason.isEmpty() && reason.equals(lastReason) && !reason.equals(loggedReason);
+    lastReason = reason;
+    loggedReason = isNews ? reason : loggedReason;
+    return isNews;
+  }
+
+  private void call(HostPort host, Doc command, Consumer<Doc> done, Consumer<String> failed) {
+    long deadline = nowMillis() + ANSWER_MILLIS;
+    ports
+        .peers()
+        .call(
+            host,
+            command,
+            ANSWER_MILLIS,
+            Peers.ReplyListener.of(
+                reply ->
+                    resume(
+                        ElectionMessages.isOk(reply)
+                            ? () -> done.accept(reply)
+                            : () -> failed.accept(refusal(reply))),
+                // the text of a timeout differs each time
+                reason ->
+                    resume(() -> failed.accept(nowMillis() < deadline ? reason : "timed out"))));
+  }
+
+  private static String refusal(Doc reply) {
+    return reply.get("code").sameBytes(Value.of(ErrorCode.COMMAND_NOT_FOUND.code()))
+        ? "its version does not know --members"
+        : ElectionMessages.problem(reply);
+  }
+
+  /** One survey, which ends when every call has. */
+  private final class Round {
+    private final List<HostPort> hosts = last.next(member.listed());
+    private final Map<HostPort, NodeReport> reports = new HashMap<>();
+    private final Map<HostPort, String> silent = new HashMap<>();
+
+    void begin() {
+      Doc question = new DocWriter().put(NodeReport.COMMAND, 1).build();
+      for (HostPort host : hosts) {
+        call(host, question, reply -> answered(host, reply), reason -> failed(host, reason));
+      }
+    }
+
+    private void answered(HostPort host, Doc reply) {
+      try {
+        reports.put(host, NodeReport.parse(BsonDocuments.tree(reply)));
+      } catch (MessageException malformed) {
+        silent.put(host, malformed.getMessage());
+      }
+      endIfComplete();
+    }
+
+    private void failed(HostPort host, String reason) {
+      silent.put(host, reason);
+      endIfComplete();
+    }
+
+    private void endIfComplete() {
+      if (reports.size() + silent.size() == hosts.size()) {
+        member.describe(own -> resume(() -> decide(own, new Survey(reports, silent))));
+      }
+    }
+  }
+}

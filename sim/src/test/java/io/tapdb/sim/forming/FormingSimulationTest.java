@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.forming;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.election.forming.FoundingRule;
+import io.tapdb.replica.SafetyRules;
+import io.tapdb.sim.member.Strategies;
+import io.tapdb.sim.report.Violation;
+import io.tapdb.sim.set.SetSimulation;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Goal: nodes with a list form one set and never two, and the simulator would notice a second. */
+@Tag("full")
+class FormingSimulationTest {
+  private static void run(long seeds, FoundingRule rule) {
+    Strategies strategies = Strategies.HONEST.with(SafetyRules.SOUND.withFounding(rule));
+    for (long seed = 1; seed <= seeds; seed++) {
+      FormingSimulation.run(SetSimulation.Settings.of(seed).withStrategies(strategies));
+    }
+  }
+
+  @Test
+  void oneSetForms() {
+    run(20, FoundingRule.SOUND);
+  }
+
+  @Test
+  @Tag("soak")
+  void oneSetFormsInManyRuns() {
+    run(2000, FoundingRule.SOUND);
+  }
+
+  @Test
+  void aSeedRepeatsItself() {
+    SetSimulation.Settings settings = SetSimulation.Settings.of(1).withMembers(3);
+
+    assertThat(FormingSimulation.run(settings)).isEqualTo(FormingSimulation.run(settings));
+  }
+
+  @Test
+  void foundingOnTheWordOfAMajorityIsFound() {
+
+    FoundingRule majority = (earlier, later) -> later.reports().size() > later.silent().size();
+
+    assertThatThrownBy(() -> run(60, majority))
+        .isInstanceOf(Violation.class)
+        .hasMessageContainingAll("OneSet", "--forming");
+  }
+}
