@@ -19,6 +19,7 @@ import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.RequestHooks;
+import io.tapdb.replica.port.ProcessFacts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,6 +52,7 @@ final class StatusSections {
     sections.add(new Section("backups", true, backups::status));
     sections.add(new Section("catalogStats", true, new CatalogStatus(node.data())::write));
     sections.add(new Section("connections", true, requests::connections));
+    sections.add(new Section("disk", true, into -> disk(node.process().disk(), into)));
     sections.add(new Section("flowControl", true, into -> hooks.flow().status().write(into)));
     sections.add(new Section("globalLock", true, requests::clients));
     sections.add(new Section("links", true, links::status));
@@ -77,6 +79,10 @@ final class StatusSections {
     sections.add(new Section("oplog", false, store::oplog));
     sections.add(new Section("mirroredReads", false, into -> hooks.mirror().write(into)));
     return sections;
+  }
+
+  private static void disk(ProcessFacts.Disk disk, DocWriter into) {
+    into.put("usedBytes", disk.usedBytes()).put("totalBytes", disk.totalBytes());
   }
 
   private static void sessions(NodeContext node, DocWriter into) {

@@ -256,9 +256,23 @@ final class MetricDefinitions {
             "metrics.getLastError.wtimeouts",
             "write concern timeouts"));
     into.add(MetricDefinition.counter("tapdb.repl.rollbacks", "repl.rollbacks.count", "rollbacks"));
+    into.add(MetricDefinition.gauge("tapdb.repl.state", "repl.myState", "1 primary, 2 secondary"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.repl.members.down", "repl.membersDown", "members that do not answer this one"));
+    into.add(
+        MetricDefinition.gauge(
+                "tapdb.repl.lag.seconds", "repl.greatestLagMillis", "lag of the slowest secondary")
+            .scaled(MILLIS));
   }
 
   private static void stores(List<MetricDefinition> into) {
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.disk.used.bytes", "disk.usedBytes", "used space of the data's file system"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.disk.total.bytes", "disk.totalBytes", "size of the data's file system"));
     into.add(
         MetricDefinition.gauge(
             "tapdb.oplog.bytes", "oplog.sizeBytes", "size of the oplog's files"));

@@ -112,9 +112,9 @@ final class MetricsEndpointTest {
       }
       double low = figure(before, each);
       double high = figure(after, each);
-      if (each.path().matches("memory\\..+\\.usedBytes")) {
+      if (each.path().matches("memory\\..+\\.usedBytes|disk\\..+")) {
         // these change with every request, in both directions
-        assertThat(scraped.get(name(each))).as(name(each)).isBetween(0.0, 1e12);
+        assertThat(scraped.get(name(each))).as(name(each)).isBetween(0.0, 1e15);
         continue;
       }
       assertThat(scraped.get(name(each)))

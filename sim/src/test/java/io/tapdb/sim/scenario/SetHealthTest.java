@@ -118,6 +118,10 @@ final class SetHealthTest {
       set.advance(100);
       Map<String, String> problems = problems(primary);
       assertThat(problems).containsKeys("memberBehind", "writesWaitForMembers");
+      Doc repl = primary.ok("admin", "{serverStatus: 1}").get("repl").doc();
+      assertThat(repl.get("myState").int32()).isEqualTo(1);
+      assertThat(repl.get("membersDown").int64()).isZero();
+      assertThat(repl.get("greatestLagMillis").int64()).isBetween(3000L, 4000L);
       assertThat(problems.get("commitPointHeld"))
           .contains("2 of 3", "change streams wait", secondary(set).host().toString());
       set.members().forEach(each -> each.pause(false));

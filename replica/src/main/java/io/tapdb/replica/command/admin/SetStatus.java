@@ -9,6 +9,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
+import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.RollbackCounts;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +30,11 @@ public record SetStatus(Membership member, SetFacts facts, NodeData data) {
     SetView view = member.view();
     Admission.topology(view, into);
     facts.write(view, false, into);
+    into.put("myState", view.state().code())
+        .put("membersDown", view.core().members().stream().filter(each -> !each.isUp()).count());
+    if (view.isWritable()) {
+      into.put("greatestLagMillis", greatestLagMillis(view));
+    }
     RollbackCounts rollbacks = member.recoveryHistory().rollbacks();
     into.put("rbid", member.rollbackId())
         .open("rollbacks")
@@ -41,6 +47,26 @@ public record SetStatus(Membership member, SetFacts facts, NodeData data) {
         .put(
             "userWriteBlockReason",
             block.isOn() ? SetUserWriteBlockModeCommand.REASONS.indexOf(block.reason()) : 0);
+  }
+
+  /** How far the slowest secondary that answers is behind this primary, beyond its set delay. */
+  private long greatestLagMillis(SetView view) {
+    long newest = member.progress().own().applied().wallMillis();
+    long greatest = 0;
+    for (Progress.Row row : member.progress().others()) {
+      long applied = row.log().applied().wallMillis();
+      int id = row.memberId();
+      if (applied > 0
+          && view.core().member(id).filter(each -> each.state().isReadable()).isPresent()) {
+        long delay =
+            view.config()
+                .flatMap(config -> config.byId(id))
+                .map(each -> each.options().secondaryDelaySecs() * 1000L)
+                .orElse(0L);
+        greatest = Math.max(greatest, newest - applied - delay);
+      }
+    }
+    return greatest;
   }
 
   /** Counters with a common prefix are grouped under it. */
