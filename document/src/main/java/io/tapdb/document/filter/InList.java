@@ -6,7 +6,7 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /** {@code $in}: matches any of several values, or strings that match any of several patterns. */
@@ -16,7 +16,7 @@ final class InList implements ValueMatcher {
   private final Collation collation;
 
   /** The comparable forms of the values. */
-  private final Value[] sorted;
+  private final List<Value> sorted;
 
   private final RegexMatcher[] patterns;
   private final boolean nullish;
@@ -26,18 +26,16 @@ final class InList implements ValueMatcher {
     this.meter = parser.meter();
     this.collation = collation.forOperand(argument);
     this.argument = argument;
-    this.sorted =
-        values.stream()
-            .filter(value -> !value.isNullish())
-            .map(
-                value -> {
-                  meter.pass(value.length());
-                  return collation.comparable(value);
-                })
-            .sorted(meter.counting(BsonOrder.COMPARATOR))
-            .toArray(Value[]::new);
+    List<Value> comparable = new ArrayList<>(values.size());
+    for (Value value : values) {
+      meter.pass(value.length());
+      if (!value.isNullish()) {
+        comparable.add(collation.comparable(value));
+      }
+    }
+    this.sorted = ListedValues.of(comparable, meter.counting(BsonOrder.COMPARATOR));
     this.patterns = patterns.toArray(new RegexMatcher[0]);
-    this.nullish = values.stream().anyMatch(Value::isNullish);
+    this.nullish = comparable.size() < values.size();
   }
 
   @Override
@@ -45,7 +43,7 @@ final class InList implements ValueMatcher {
     if (value.isNullish()) {
       return nullish;
     }
-    if (Arrays.binarySearch(sorted, collation.comparable(value), BsonOrder.COMPARATOR) >= 0) {
+    if (Collections.binarySearch(sorted, collation.comparable(value), BsonOrder.COMPARATOR) >= 0) {
       return true;
     }
     for (RegexMatcher pattern : patterns) {
@@ -59,7 +57,10 @@ final class InList implements ValueMatcher {
 
   @Override
   public Intervals intervals() {
-    List<Intervals> each = new ArrayList<>(sorted.length + patterns.length + 1);
+    if (!nullish && patterns.length == 0 && sorted.stream().noneMatch(Value::isArray)) {
+      return Intervals.points(sorted);
+    }
+    List<Intervals> each = new ArrayList<>(sorted.size() + patterns.length + 1);
     if (nullish) {
       each.add(Equality.intervals(Value.NULL));
     }

@@ -4,6 +4,7 @@ package io.tapdb.document.filter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +23,7 @@ public final class Intervals {
   private final boolean exact;
 
   private Intervals(List<Interval> list, boolean exact) {
-    this.list = List.copyOf(list);
+    this.list = list;
     this.exact = exact;
   }
 
@@ -42,7 +43,24 @@ public final class Intervals {
             new Interval(last.low(), last.lowInclusive(), next.high(), next.highInclusive()));
       }
     }
-    return new Intervals(merged, exact);
+    return new Intervals(List.copyOf(merged), exact);
+  }
+
+  /** Exactly these ascending values. Each interval is made when it is asked for. */
+  static Intervals points(List<Value> values) {
+    return new Intervals(
+        new AbstractList<>() {
+          @Override
+          public Interval get(int index) {
+            return Interval.point(values.get(index));
+          }
+
+          @Override
+          public int size() {
+            return values.size();
+          }
+        },
+        true);
   }
 
   static Intervals exactly(Interval... intervals) {

@@ -57,6 +57,7 @@ class IntervalsTest {
             {a: {$gte: MaxKey}} | [[MAX, MAX]]
             {a: {$gt: [1]}} | null
             {a: {$in: [3, 1, 2]}} | [[1, 1], [2, 2], [3, 3]]
+            {a: {$in: [1, 2, 1.0, 1]}} | [[1, 1], [2, 2]]
             {a: {$in: [1, null]}} | [[UND, UND], [null, null], [1, 1]]
             {a: {$in: []}} | []
             {a: {$in: [/^ab/, 1]}} | [[1, 1], ["ab", "ac"), [/^ab/, /^ab/]]

@@ -57,7 +57,7 @@ class QueryChargesTest {
       quoteCharacter = '"',
       textBlock =
           """
-          {$match: {a: {$in: [@]}}} | # | 40000
+          {$match: {a: {$in: [null, @]}}} | # | 40000
           {$match: {a: {$in: [1, 2, @]}}} | {x: #, y: 1, z: 2} | 20000
           {$match: {a: {$nin: [@]}}} | 1# | 40000
           {$match: {b: {$all: [@]}}} | # | 20000
@@ -79,6 +79,19 @@ class QueryChargesTest {
     long heap = HeapHeld.by(() -> open.add(begin(request, Operation.UNSTOPPABLE)));
     try (QueryCursor cursor = open.getFirst()) {
       assertThat(cursor.heldBytes()).isBetween(heap / 10 * 9, 8 * heap);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aCursorKeepsNoObjectForEachValueOfALongList() {
+    String stage = "{$match: {a: {$in: [@]}}}";
+    begin(pipeline(stage, "#", 2), Operation.UNSTOPPABLE).close();
+    AggregateRequest request = pipeline(stage, "#", 100_000);
+    List<QueryCursor> open = new ArrayList<>();
+    long heap = HeapHeld.by(() -> open.add(begin(request, Operation.UNSTOPPABLE)));
+    try (QueryCursor cursor = open.getFirst()) {
+      assertThat(heap).isLessThan(16 * 100_000).isLessThan(cursor.heldBytes());
     }
   }
 
