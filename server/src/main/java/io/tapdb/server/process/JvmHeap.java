@@ -77,7 +77,10 @@ final class JvmHeap implements Heap {
   private void report(GarbageCollectionNotificationInfo done, Backstop backstop) {
     if (COLLECTIONS.contains(done.getGcAction())
         && done.getGcInfo().getId() > outdated.getOrDefault(done.getGcName(), 0L)) {
-      backstop.collected(leftBy(done.getGcInfo()), done.getGcAction().equals(FULL));
+      boolean full = done.getGcAction().equals(FULL);
+      long left = leftBy(done.getGcInfo());
+      // a full collection may have followed, and the backstop would ask for a second one
+      backstop.collected(full ? left : Math.min(left, usedBytes()), full);
     }
   }
 
