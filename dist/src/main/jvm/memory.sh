@@ -31,10 +31,10 @@ find_wanted_memory() {
   return 0
 }
 
-# Sets heap to the MiB of the last -Xmx in the user's flags, if there is one.
-take_users_heap() {
+# Sets heap to the MiB of the last -Xmx among these flags, if there is one.
+take_heap() {
   local last='.*-Xmx([0-9]+)([kKmMgGtT]?)'
-  [[ ${TAPDB_JAVA_OPTS:-} =~ $last ]] || return 0
+  [[ $1 =~ $last ]] || return 0
   heap=$((10#${BASH_REMATCH[1]}))
   case ${BASH_REMATCH[2]} in
     '') heap=$((heap >> 20)) ;;
@@ -56,7 +56,7 @@ divide_memory() {
   ((heap > 31744)) && heap=31744
   # the serial collector of such machines stops the node for as long as it takes to move all that is live
   ((processors < 4 && heap > 4096)) && heap=4096
-  take_users_heap
+  take_heap "${TAPDB_JAVA_OPTS:-}"
   # the limit of the account of connections: see MemoryShares
   connections=$(((heap * 3 + 15) / 16))
   ((connections < 80)) && connections=80
@@ -84,4 +84,14 @@ with_wanted_memory() {
   # the accounts keep direct memory within its part; the JVM's limit ends the node, so it leaves room for a peak
   flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=$((2 * direct))m")
   flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total" "-Dtapdb.memory.cacheMB=$cache")
+}
+
+# Shortens the pauses of the serial collector, which may have to copy the whole young generation, by default a third of
+# the heap. A smaller heap keeps its third: the largest values may find no other room there.
+with_small_young_generation() {
+  local heap
+  take_heap "${flags[*]} ${TAPDB_JAVA_OPTS:-}"
+  [[ ${flags[*]} == *+UseSerialGC* && ${TAPDB_JAVA_OPTS:-} != *-XX:New* ]] && ((heap >= 512)) &&
+    flags+=(-XX:MaxNewSize=64m)
+  return 0
 }

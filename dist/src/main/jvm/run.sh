@@ -286,6 +286,7 @@ run_command() {
         say "--memoryMB must be at least $least_memory; see tapdb start --help"
         exit 2
       }
+      with_small_young_generation
       with_natives "$current"
       with_archive node
       # the signal that rotates the log would end a JVM that has not yet installed its handler

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Under each {@link Overload} the node lives, the client gets its answer or a refusal that names a
  * limit, and a bystander's writes go on. The soak forms also limit how long those wait, in CPU time
- * of the node's own threads, and print that beside the time of the garbage collector.
+ * of the node's own threads and of its garbage collector.
  */
 class KnownOverloadsTest {
   private static final SetShape DEFAULT_HEAP = SetShape.of(1);
@@ -100,7 +100,7 @@ class KnownOverloadsTest {
       Times longest = serve(overload);
       System.out.printf(
           "%s: longest wait %s, in all %s%n", overload, longest, cpu.get().since(before));
-      wait = longest.working();
+      wait = longest.total();
     }
     assertThat(wait).as("CPU time during one small write").isLessThanOrEqualTo(MAX_WAIT_MILLIS);
   }

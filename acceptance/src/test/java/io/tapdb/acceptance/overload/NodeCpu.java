@@ -31,7 +31,11 @@ final class NodeCpu {
     }
 
     Times max(Times other) {
-      return new Times(Math.max(working, other.working), Math.max(collecting, other.collecting));
+      return total() >= other.total() ? this : other;
+    }
+
+    long total() {
+      return working + collecting;
     }
   }
 

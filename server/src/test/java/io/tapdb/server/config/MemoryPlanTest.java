@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the launcher finds and divides {@code --memoryMB}, and how the node checks that. */
@@ -43,6 +44,21 @@ class MemoryPlanTest {
     assertThat(parts.getFirst()).isBetween(256L, 31_744L);
     long connections = MemoryShares.ofHeap(parts.getFirst() << 20).connections();
     assertThat(parts.get(1) << 20).isGreaterThanOrEqualTo(connections + (128 << 20));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-XX:+UseSerialGC -Xmx512m, '', true",
+    "-XX:+UseSerialGC -Xmx1004m -Xmx448m, '', false",
+    "-XX:+UseSerialGC -Xmx448m, -Xmx2g, true",
+    "-XX:+UseSerialGC -Xmx512m, -Xmx256m, false",
+    "-XX:+UseSerialGC -Xmx512m, -XX:NewRatio=1, false",
+    "-Xmx2g, '', false"
+  })
+  void theSerialCollectorGetsASmallYoungGeneration(String own, String users, boolean small)
+      throws Exception {
+    String script = "flags=($1); TAPDB_JAVA_OPTS=$2; with_small_young_generation; echo ${flags[*]}";
+    assertThat(run(script, own, users)).isEqualTo(small ? own + " -XX:MaxNewSize=64m" : own);
   }
 
   @Test
