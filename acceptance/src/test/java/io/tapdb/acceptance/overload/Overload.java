@@ -87,6 +87,15 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                     u: [{$set: {b: {$filter: {input: '$a', cond: {$in: ['$$this', '$a']}}}}}]}]}"""),
               plain("<list 3000|{update: 'c', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}}]}>")),
           of(
+              "the largest array beside a full cache",
+              "<list 5|"
+                  + NUMBERED
+                  + ">, "
+                  + "{update: 'c', updates: [{q: {}, u: {$set: {s: '<text 900|x>'}}, multi: true}]}",
+              counted("c", "{$match: {s: 0}}")
+                  + ", "
+                  + pipeline("c", "{$group: {_id: 0, all: {$push: '$s'}}}")),
+          of(
               "10,000 collections",
               "<list 10000|{create: 'c#', writeConcern: {w: 1, j: false}}>",
               "{listCollections: 1}, {dropDatabase: 1}"),
