@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.ServerProcess;
 import io.tapdb.testkit.Eventually;
@@ -90,6 +91,9 @@ final class MetricsEndpointTest {
                 + number
                 + "'}}");
       }
+      assertThat(figures(scrape(port)).get("tapdb_backup_age_seconds")).isNaN();
+      long backup = client.run("admin", BackupRequests.open()).get("id").int64();
+      client.run("admin", BackupRequests.complete(backup, 0));
       // a gauge may leave its value and return to it between the two looks at the status
       Eventually.passes(() -> assertScrapeIsStatus(client, port));
       Map<String, Double> scraped = figures(scrape(port));
