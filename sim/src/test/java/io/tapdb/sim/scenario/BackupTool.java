@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The backup tool next to a {@link TestSet}, on its time; each call takes a millisecond. */
 final class BackupTool implements OplogArchiver.Listener {
@@ -58,6 +59,9 @@ final class BackupTool implements OplogArchiver.Listener {
 
   /** Requests that fail. */
   Predicate<Doc> failing = request -> false;
+
+  /** Changes requests on their way. */
+  UnaryOperator<Doc> changed = request -> request;
 
   private record Task(long due, long number, Runnable work) {}
 
@@ -247,7 +251,7 @@ final class BackupTool implements OplogArchiver.Listener {
         member
             .node()
             .dispatcher()
-            .dispatch(client, "admin", command.toByteArray(), listener::replied);
+            .dispatch(client, "admin", changed.apply(command).toByteArray(), listener::replied);
       }
     }
 

@@ -5,6 +5,7 @@ import static io.tapdb.sim.scenario.Pending.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -166,6 +167,18 @@ class HistoryOfSetTest {
       assertThat(at(backups, "runs.0.asOf").int64()).isEqualTo(asOf);
       assertThat(backups.get("newestAgeSeconds").int64()).isBetween(61L, 70L);
     }
+  }
+
+  @Test
+  void aSourceThatKnowsNoReceiptStillReleasesItsFiles() {
+    BackupTool tool = new BackupTool(set);
+    tool.changed =
+        request ->
+            request.has("received")
+                ? new DocWriter().copyAll(request).put("unknown", 1).build()
+                : request;
+    tool.backup();
+    assertThat(backups(set.primary()).toString()).isEqualTo("{\"inProgress\": 0, \"runs\": []}");
   }
 
   @Test
