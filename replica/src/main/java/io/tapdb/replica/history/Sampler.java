@@ -110,24 +110,28 @@ final class Sampler {
     if (flow.limit() < FlowState.UNLIMITED) {
       values.put(Series.TICKETS_LIMIT, flow.limit());
     }
-    SetView view = node.member().view();
-    double seen = lagOfOwnLog();
-    if (view.isReadable()) {
-      values.put(Series.MAJORITY_LAG, view.isWritable() ? flow.lagMillis() / 1000.0 : seen);
-    }
+    values.put(Series.MAJORITY_LAG, majorityLagMillis(flow) / 1000);
   }
 
-  /** For secondaries, where flow control measures nothing. A pause between entries is no lag. */
-  private double lagOfOwnLog() {
+  /**
+   * The time from the commit point to the end of the own oplog, unless that was a pause between
+   * entries. Flow control tells the two apart more exactly, but only on a primary.
+   */
+  private double majorityLagMillis(FlowStatus flow) {
+    SetView view = node.member().view();
     Position written = node.member().progress().own().written();
     Position committed = node.member().progress().committed();
     boolean wasIdle = committed.equals(committedBefore) && !writtenBefore.isAfter(committed);
     writtenBefore = written;
     committedBefore = committed;
-    if (committed.wallMillis() == 0) {
+    if (committed.wallMillis() == 0 || !view.isReadable()) {
       return Double.NaN;
     }
-    return wasIdle ? 0 : Math.max(0, written.wallMillis() - committed.wallMillis()) / 1000.0;
+    long gap = Math.max(0, written.wallMillis() - committed.wallMillis());
+    if (view.isWritable()) {
+      return (double) Math.min(gap, flow.lagMillis());
+    }
+    return wasIdle ? 0 : (double) gap;
   }
 
   private void stores() {
