@@ -70,6 +70,9 @@
     <logback.version>1.6.8</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <!-- The console's libraries.properties and acceptance/console/package.json name these two as well. -->
+    <uplot.version>1.6.30</uplot.version>
+    <d3.version>7.9.0</d3.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jline.version>4.6.0</jline.version>
     <!-- The newest release whose parts are all published. -->
@@ -346,6 +349,23 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>d3</artifactId>
+        <version>${d3.version}</version>
+        <!-- its bundle contains its modules -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.console;
 
+import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -58,8 +59,13 @@ final class PlainJson {
       case BsonTypes.OBJECT_ID -> text(value.objectId().toHexString());
       case BsonTypes.DECIMAL128 -> text(value.decimal128().toString());
       case BsonTypes.REGEX -> text("/" + value.regexPattern() + "/" + value.regexOptions());
+      case BsonTypes.BINARY -> text(isUuid(value) ? Uuids.of(value).toString() : Json.write(value));
       default -> text(Json.write(value));
     }
+  }
+
+  private static boolean isUuid(Value binary) {
+    return binary.binarySubtype() == 4 && binary.binaryData().length == 16;
   }
 
   private void text(String text) {

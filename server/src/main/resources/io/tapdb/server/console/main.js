@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Connects the parts: the poller hears the node, model/ decides what that means, and view/ draws it.
+import { charts, step } from "./model/charts.js";
+import { Poller } from "./poller.js";
+import { backupsView } from "./view/backups.js";
+import { patch } from "./view/dom.js";
+import { frame, title } from "./view/frame.js";
+import { hourView } from "./view/hour.js";
+import { linksView } from "./view/links.js";
+import { nowView } from "./view/now.js";
+import { drawPlots, timeAt } from "./view/plots.js";
+import { setView } from "./view/set.js";
+
+const VIEWS = [setView, hourView, linksView, backupsView, nowView];
+
+/** @type {Choices} */
+const choices = { minutes: 60, moment: null, search: "", unfolded: new Set() };
+const poller = new Poller(render);
+let view = setView;
+
+function render() {
+  document.title = title(poller.heard);
+  patch(document.body, frame(poller.heard, choices, VIEWS, view, poller.hasPassword));
+  drawPlots(view === hourView ? charts(poller.heard, choices) : null);
+}
+
+function navigate() {
+  view = VIEWS.find((each) => `#${each.id}` === location.hash) ?? setView;
+  poller.watch(view.polls);
+  render();
+}
+
+/** @param {Partial<Choices>} changes */
+function choose(changes) {
+  Object.assign(choices, changes);
+  render();
+}
+
+/** @type {Record<string, (button: HTMLButtonElement) => void>} */
+const BUTTONS = {
+  minutes: ({ value }) => choose({ minutes: Number(value), moment: null }),
+  logout: () => location.reload(),
+  unfold({ value }) {
+    if (!choices.unfolded.delete(value)) {
+      choices.unfolded.add(value);
+    }
+    render();
+  },
+  copy(button) {
+    getSelection()?.selectAllChildren(button.previousSibling ?? button);
+    // unlike navigator.clipboard, this also works without TLS
+    document.execCommand("copy");
+  },
+};
+
+addEventListener("click", ({ target }) => {
+  if (target instanceof HTMLButtonElement) {
+    BUTTONS[target.name]?.(target);
+  }
+});
+addEventListener("input", ({ target }) => {
+  if (target instanceof HTMLInputElement && target.type === "search") {
+    choose({ search: target.value });
+  }
+});
+addEventListener("submit", (event) => {
+  event.preventDefault();
+  const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
+  poller.logIn(String(form.get("user")), String(form.get("password")));
+});
+addEventListener("keydown", (event) => {
+  if (event.target instanceof Element && event.target.matches(".plot") && !event.altKey && !event.metaKey) {
+    const moment = step(charts(poller.heard, choices), event.key);
+    if (moment !== undefined) {
+      event.preventDefault();
+      choose({ moment });
+    }
+  }
+});
+for (const type of /** @type {const} */ (["pointermove", "pointerdown"])) {
+  addEventListener(type, (event) => {
+    const moment = timeAt(event);
+    if (moment !== choices.moment) {
+      choose({ moment });
+    }
+  });
+}
+addEventListener("hashchange", navigate);
+addEventListener("resize", render);
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", render);
+document.addEventListener("visibilitychange", () => poller.watch(view.polls));
+setInterval(() => poller.tick(), 1000);
+navigate();

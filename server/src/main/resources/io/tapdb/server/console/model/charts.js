@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// The charts of the last hour, and the events on their common time axis.
+import { bytes, compact, duration, UNKNOWN } from "./format.js";
+
+/** @typedef {NonNullable<ReturnType<typeof charts>>} Charts */
+/** @typedef {ReturnType<typeof chart>} Chart */
+/**
+ * @typedef {object} Kind
+ * @property {string} id its group in the samples
+ * @property {string} title
+ * @property {string} unit
+ * @property {(value: number) => string} format
+ * @property {number[]} [steps] the possible distances between the ticks of its axis
+ * @property {boolean} [stacked]
+ * @property {string} [aside] a series that would dwarf the others, and is only in the legend
+ * @property {string} [absent] what it means that there is no value
+ */
+
+/** @param {number} value */
+const seconds = (value) => (value === 0 ? "0 s" : duration(value * 1000));
+
+const ROUND_SECONDS = [0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 43_200];
+const SECONDS = {
+  format: seconds,
+  steps: [...ROUND_SECONDS, ...Array.from({ length: 16 }, (_, i) => 86_400 * 2 ** i)],
+};
+const BYTES = { format: bytes, steps: Array.from({ length: 50 }, (_, i) => 2 ** i), stacked: true };
+
+/** @type {Kind[]} */
+const KINDS = [
+  { id: "operations", title: "Operations", unit: "per second", format: compact },
+  { id: "latency", title: "Latency", unit: "mean", format: duration },
+  { id: "lag", title: "Majority lag", unit: "against its target", ...SECONDS },
+  { id: "tickets", title: "Flow control", unit: "tickets per second, waiting writes", format: compact, absent: "none" },
+  { id: "oplog", title: "Oplog window", unit: "how far it reaches back", ...SECONDS },
+  { id: "mirroredReads", title: "Mirrored reads", unit: "per second", format: compact },
+  { id: "memory", title: "Memory", unit: "by holder, stacked", ...BYTES },
+  { id: "disk", title: "Disk", unit: "stacked", ...BYTES, aside: "free" },
+];
+
+const MARKED = ["election", "rollback", "restart"];
+const DASHES = [[], [6, 3], [2, 2], [8, 2, 2, 2], [4, 4], [1, 3]];
+
+/**
+ * @param {Kind} kind
+ * @param {Record<string, Column>} columns
+ * @param {number} first the first sample that is drawn
+ * @param {number} index of the one in the legend, counted from there
+ */
+function chart(kind, columns, first, index) {
+  /** @type {Column} */
+  let below = [];
+  const lines = Object.entries(columns).map(([name, column], colour) => {
+    const value = column[first + index] ?? null;
+    const values = column.slice(first);
+    below = values.map((each, i) => (each ?? 0) + (below[i] ?? 0));
+    return {
+      label: name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
+      value: value === null ? (kind.absent ?? UNKNOWN) : kind.format(value),
+      points: kind.stacked ? below : values,
+      isDrawn: name !== kind.aside,
+      dash: kind.stacked ? [] : DASHES[colour % DASHES.length],
+      colour,
+    };
+  });
+  return { ...kind, lines };
+}
+
+/**
+ * @param {Heard} heard
+ * @param {Choices} choices
+ */
+export function charts({ data: { samples, events }, now }, { minutes, moment }) {
+  if (!samples) {
+    return null;
+  }
+  const earliest = now - minutes * 60_000;
+  const marks = (events?.events ?? [])
+    .filter((event) => MARKED.includes(event.kind))
+    .map((event, i) => ({ ...event, number: i + 1 }))
+    .filter((event) => event.time >= earliest);
+  const first = samples.time.findLastIndex((each) => each < earliest) + 1;
+  const time = samples.time.slice(first);
+  const distances = time.map((each) => Math.abs(each - (moment ?? now)));
+  const index = distances.indexOf(Math.min(...distances));
+  return {
+    from: Math.min(time[0] ?? now, marks[0]?.time ?? now, now - 60_000),
+    to: now,
+    time,
+    index,
+    isLive: moment === null,
+    marks,
+    all: KINDS.map((kind) => chart(kind, samples.series[kind.id] ?? {}, first, index)),
+  };
+}
+
+/**
+ * The moment that a key leads to: null for the newest, undefined if the key means nothing.
+ * @type {(shown: Charts | null, key: string) => number | null | undefined}
+ */
+export function step(shown, key) {
+  const by = { ArrowLeft: -1, ArrowRight: 1, PageUp: -12, PageDown: 12, Home: -Infinity, End: Infinity }[key];
+  return shown && by ? (shown.time[Math.max(0, shown.index + by)] ?? null) : undefined;
+}
+
+/**
+ * Labels for marks at these positions; those that would overlap share one.
+ * @type {(marks: { x: number, number: number }[], room: number) => { x: number, text: string }[]}
+ */
+export function markLabels(marks, room) {
+  const labels = [];
+  let first;
+  for (const mark of marks) {
+    if (first && mark.x - first.x < room) {
+      labels[labels.length - 1].text = `${first.number}–${mark.number}`;
+    } else {
+      first = mark;
+      labels.push({ x: mark.x, text: String(mark.number) });
+    }
+  }
+  return labels;
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Adds what is new in the node's history to what the page has. After a restart of the node the two do not fit
+// together, and the result is undefined.
+const HOUR_MILLIS = 3_600_000;
+const MAX_EVENTS = 200;
+
+/** @type {<T>(object: Record<string, T>, change: (value: T, name: string) => T) => Record<string, T>} */
+const mapValues = (object, change) =>
+  Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value, name)]));
+
+/** @type {(old: Data["samples"], more: Replies["samples"]) => Data["samples"]} */
+export function mergeSamples(old, more) {
+  if (old?.run !== more.run) {
+    return old ? undefined : more;
+  }
+  const time = [...old.time, ...more.time];
+  const first = time.findIndex((each) => each >= time[time.length - 1] - HOUR_MILLIS);
+  const series = mapValues(more.series, (group, chart) =>
+    mapValues(group, (column, name) => [...old.series[chart][name], ...column].slice(first)),
+  );
+  return { ...more, time: time.slice(first), series };
+}
+
+/** @type {(old: Data["events"], more: Replies["events"]) => Data["events"]} */
+export function mergeEvents(old, more) {
+  if (old && old.run !== more.run) {
+    return undefined;
+  }
+  // an event comes again when the node has learnt its reason
+  const byId = new Map([...(old?.events ?? []), ...more.events].map((event) => [event.id, event]));
+  return { ...more, events: [...byId.values()].sort((a, b) => a.time - b.time).slice(-MAX_EVENTS) };
+}

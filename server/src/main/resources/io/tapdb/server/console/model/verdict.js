@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// How the set is, in the words at the top of the page.
+import { NO_RIGHT, NOT_ENABLED } from "./codes.js";
+import { clock, joined, plural } from "./format.js";
+import { members, primaryOf } from "./members.js";
+
+/** @typedef {{ tone: Tone, headline: string, detail: string, findings: Finding[] }} Verdict */
+
+/** @type {(heard: Heard) => Verdict | null} */
+export function verdict({ data, refusals, now, gone }) {
+  const { status, health } = data;
+  if (gone) {
+    const detail = `What you see is from ${clock(now)}. The page keeps trying.${status ? " The set may be well: open the console of another member." : ""}`;
+    return { tone: "bad", headline: "This node does not answer", detail, findings: [] };
+  }
+  if (refusals.health?.code === NOT_ENABLED) {
+    return { tone: "quiet", headline: "A standalone node", detail: "It has no failover.", findings: [] };
+  }
+  if (!data.login || refusals.health?.code === NO_RIGHT) {
+    return null;
+  }
+  const primary = primaryOf(status);
+  // under load some write is always on its way to the secondaries, so that alone is no problem
+  const waiting = health?.problems.find((each) => each.problem === "writesWaitForMembers");
+  const detail = joined(status && summary(status), waiting?.text);
+  if (!health) {
+    return { tone: "quiet", headline: refusals.health?.errmsg ?? "Checking the set…", detail, findings: [] };
+  }
+  const problems = [...health.problems.filter((each) => each !== waiting), ...(primary?.self ? [] : lagging(data))];
+  const findings = [...problems, ...health.warnings];
+  if (status && !primary) {
+    return { tone: "bad", headline: "The set has no primary", detail, findings };
+  }
+  return problems.length
+    ? { tone: "warn", headline: `The set has ${plural(problems.length, "problem")}`, detail, findings }
+    : { tone: "good", headline: "The set is healthy", detail, findings };
+}
+
+/** @param {Replies["status"]} status */
+function summary(status) {
+  const primary = primaryOf(status);
+  return joined(
+    primary ? `${primary.name} is primary in term ${status.term}` : `Term ${status.term}`,
+    `${status.members.filter((each) => each.health).length} of ${plural(status.members.length, "member")} up`,
+  );
+}
+
+/**
+ * What replSetHealth says only on the primary.
+ * @param {Data} data
+ */
+const lagging = (data) =>
+  members(data)
+    .filter((each) => each.lagging)
+    .map((each) => ({ problem: "memberBehind", text: `${each.host} is ${each.lagging}` }));

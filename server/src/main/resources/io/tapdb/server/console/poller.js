@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// Asks the node for what the page shows, as seldom as possible, and notices when the node is gone.
+import { NO_LOGIN, NO_RIGHT, NOT_ENABLED } from "./model/codes.js";
+import { mergeEvents, mergeSamples } from "./model/history.js";
+import { roles } from "./model/members.js";
+
+/** Seconds between the requests that every view needs. A change of roles has all repeated at once. */
+const ALWAYS = { status: 1, health: 5, events: 10, config: 300 };
+const PULSE_TIMEOUT_MILLIS = 5000;
+const TIMEOUT_MILLIS = 30_000;
+
+export class Poller {
+  /** @type {Heard} */
+  heard = { data: {}, refusals: {}, now: Date.now(), gone: false };
+  /** @type {View["polls"]} */
+  #polls = {};
+  /** @type {Map<Endpoint, number>} the tick at which each is asked again */
+  #due = new Map();
+  /** @type {Set<Endpoint>} */
+  #underWay = new Set();
+  #ticks = 0;
+  /** Health and the reason of an event can follow a change of roles by some seconds. */
+  #unsettledUntil = 0;
+  #clockOffset = 0;
+  #authorization = "";
+  #changed;
+
+  /** @param {() => void} changed */
+  constructor(changed) {
+    this.#changed = changed;
+  }
+
+  get hasPassword() {
+    return this.#authorization !== "";
+  }
+
+  /** @type {(user: string, password: string) => void} */
+  logIn(user, password) {
+    const bytes = new TextEncoder().encode(`${user}:${password}`);
+    this.#authorization = `Basic ${btoa(String.fromCharCode(...bytes))}`;
+    void this.#ask("login");
+  }
+
+  /** @param {View["polls"]} polls */
+  watch(polls) {
+    this.#polls = polls;
+    delete this.heard.refusals.cluster;
+    this.#due.clear();
+    this.#askDue();
+  }
+
+  /** To be called once a second. */
+  tick() {
+    this.#ticks++;
+    this.#askDue();
+  }
+
+  /**
+   * Whether asking again would only fill the node's audit log and its count of errors.
+   * @param {Endpoint} name
+   */
+  #isFutile(name) {
+    return [NO_LOGIN, NO_RIGHT, NOT_ENABLED].includes(this.heard.refusals[name]?.code ?? 0);
+  }
+
+  /** @returns {View["polls"]} */
+  #wanted() {
+    if (this.heard.gone || !this.heard.data.login) {
+      return { login: 2 };
+    }
+    return { ...ALWAYS, ...this.#polls, ...(this.#isFutile("status") && { login: 2 }) };
+  }
+
+  #askDue() {
+    for (const [name, seconds] of /** @type {[Endpoint, number][]} */ (Object.entries(this.#wanted()))) {
+      const isDue = (this.#due.get(name) ?? 0) <= this.#ticks;
+      if (isDue && !document.hidden && !this.#underWay.has(name) && !this.#isFutile(name)) {
+        this.#due.set(name, this.#ticks + seconds);
+        void this.#ask(name);
+      }
+    }
+  }
+
+  /** @param {Endpoint} name */
+  async #ask(name) {
+    const isPulse = name === "status" || name === "login";
+    const query = name === "samples" || name === "events" ? `?after=${this.heard.data[name]?.last ?? 0}` : "";
+    this.#underWay.add(name);
+    // checking a password takes the node longer than answering
+    const timeoutMillis = isPulse && this.heard.data.login ? PULSE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
+    const reply = await this.#fetch(`api/${name}${query}`, timeoutMillis);
+    this.#underWay.delete(name);
+    if (isPulse && this.heard.gone !== !reply) {
+      this.heard.gone = !reply;
+      this.#due.clear();
+    }
+    if (reply?.ok) {
+      this.#accept(name, reply);
+    } else if (reply) {
+      this.#refuse(name, reply);
+    }
+    this.#askDue();
+    this.#changed();
+  }
+
+  /**
+   * The reply, or null if the node gives none.
+   * @param {string} path
+   * @param {number} timeoutMillis
+   */
+  async #fetch(path, timeoutMillis) {
+    try {
+      const response = await fetch(path, {
+        headers: this.hasPassword ? { Authorization: this.#authorization } : {},
+        signal: AbortSignal.timeout(timeoutMillis),
+      });
+      return response.ok ? await response.json() : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** @type {(name: Endpoint, reply: any) => void} */
+  #accept(name, reply) {
+    const { data, refusals } = this.heard;
+    const nodeTime = reply.date ?? reply.now;
+    this.#clockOffset = nodeTime ? nodeTime - Date.now() : this.#clockOffset;
+    this.heard.now = Date.now() + this.#clockOffset;
+    delete refusals[name];
+    if (name === "status" && roles(reply) !== roles(data.status)) {
+      this.#due = new Map([["status", this.#ticks + 1]]);
+      this.#unsettledUntil = this.#ticks + 3;
+    } else if (name === "status" && this.#ticks <= this.#unsettledUntil) {
+      this.#due.delete("health");
+      this.#due.delete("events");
+    }
+    if (name === "samples") {
+      data.samples = mergeSamples(data.samples, reply);
+    } else if (name === "events") {
+      data.events = mergeEvents(data.events, reply);
+    } else {
+      data[name] = { ...reply, heardAt: this.heard.now };
+    }
+    if (!data[name]) {
+      this.#due.delete(name);
+    }
+  }
+
+  /** @type {(name: Endpoint, refusal: Refusal) => void} */
+  #refuse(name, refusal) {
+    if (refusal.code === NO_LOGIN) {
+      Object.assign(this.heard, { data: {}, refusals: { login: refusal } });
+      this.#due.clear();
+    } else {
+      delete this.heard.data[name];
+      this.heard.refusals[name] = refusal;
+    }
+  }
+}

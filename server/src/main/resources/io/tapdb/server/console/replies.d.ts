@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// The fields that the page reads from api/NAME. Times are milliseconds since 1970.
+
+interface Replies {
+  login: { authInfo: { authenticatedUsers: { user: string; db: string }[] } };
+  status: { set: string; term: number; majorityVoteCount: number; members: MemberStatus[] };
+  config: { config: { members: MemberConfig[] } };
+  health: { problems: Finding[]; warnings: Finding[] };
+  samples: Increment & { time: number[]; series: Record<string, Record<string, Column>> };
+  events: Increment & { events: SetEvent[] };
+  links: {
+    collections: { ns: string; storage: string; documents: number; writer: string }[];
+    links: LinkReport[];
+    readers: { ns: string; name: string; target: string; lastContact?: number }[];
+    unreachable: { host: string }[];
+  };
+  cluster: { databases: { dbName: string; role: string }[]; originState?: string; replicas?: ReplicaReport[] };
+  backups: { backups: { newestAgeSeconds?: number; inProgress: number; runs: BackupRun[] } };
+  jobs: { rows: Job[] };
+  jobRuns: { rows: { _id: string; runs?: JobRun[] }[] };
+  now: {
+    operations: Operation[];
+    transactions: (Operation & { transaction: Transaction })[];
+    streams: (Operation & { cursor: StreamCursor })[];
+  };
+  slow: { rows: SlowOperation[] };
+}
+
+type Endpoint = keyof Replies;
+type Refusal = { code: number; errmsg: string };
+
+/** The last reply of each endpoint, unless that was a refusal. */
+type Data = { [Name in Endpoint]?: Replies[Name] & { heardAt?: number; omitted?: Record<string, number> } };
+
+type Increment = { run: number; last: number };
+type Column = (number | null)[];
+type Finding = { problem: string; text: string; command?: string };
+type SetEvent = { id: number; time: number; kind: string; member: string; term?: number; text: string; reason: string };
+type BackupRun = { member: string; begun: number; ended: number; asOf: number; bytes: number };
+type JobRun = { begun: number; ended?: number; ok?: number; errmsg?: string };
+type Transaction = { timeOpenMicros: number; expiryTime: number; operations: number; oplogBytes: number };
+
+interface MemberStatus {
+  _id: number;
+  name: string;
+  health: number;
+  stateStr: string;
+  self?: boolean;
+  syncSourceHost: string;
+  optime?: { t: number };
+  lastWrittenWallTime?: number;
+  lastDurableWallTime?: number;
+  lastAppliedWallTime?: number;
+  lastHeartbeatMessage?: string;
+  infoMessage?: string;
+  configVersion?: number;
+  electionDate?: number;
+}
+
+interface MemberConfig {
+  _id: number;
+  votes: number;
+  priority: number;
+  arbiterOnly?: boolean;
+  hidden?: boolean;
+  spare?: boolean;
+  secondaryDelaySecs?: number;
+}
+
+interface LinkReport {
+  kind: string;
+  origin: string;
+  target: string;
+  member: string;
+  follows?: string | null;
+  filter?: object;
+  state: string;
+  phase?: string;
+  copied?: number;
+  lag?: number | null;
+  lagSeconds?: number | null;
+  lastSeen?: number | null;
+  error?: string;
+  failedTask?: { task: number; ns: string; _id?: unknown; code: number; reason: string };
+  tasks?: number;
+  documents?: number;
+  bytes?: number;
+}
+
+interface ReplicaReport {
+  label: string;
+  state: string;
+  lastFinishedTaskId: number;
+  lastPullTime: number;
+  tasks: { taskId: number | null; state: string; operations: number; details?: string }[];
+}
+
+interface Job {
+  _id: string;
+  description?: string;
+  at: string;
+  timezone?: string;
+  enabled?: boolean;
+  nextRun?: number | null;
+  lastRun?: JobRun;
+}
+
+interface Operation {
+  opid?: number;
+  desc?: string;
+  active?: boolean;
+  ns?: string;
+  command?: object;
+  microsecs_running?: number;
+  client?: string;
+  appName?: string;
+  effectiveUsers?: { user: string; db: string }[];
+  lsid?: { id: string };
+  planSummary?: string;
+  msg?: string;
+  waitingForFlowControl?: boolean;
+}
+
+interface StreamCursor {
+  cursorId: number;
+  lastAccessDate: number;
+  nDocsReturned: number;
+  originatingCommand: object;
+  changeStream: { lagSeconds: number };
+}
+
+interface SlowOperation {
+  t: number;
+  ns: string;
+  command: object;
+  durationMillis: number;
+  planSummary?: string;
+  docsExamined?: number;
+  errMsg?: string;
+}

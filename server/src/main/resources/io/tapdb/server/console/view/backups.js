@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Backups and jobs.
+import { backup } from "../model/commands.js";
+import { bytes, dateTime, duration, joined, plural } from "../model/format.js";
+import { lastRuns, mendJob, outcome } from "../model/jobs.js";
+import { h } from "./dom.js";
+import { advise, badge, empty, firstOf, given, note, omitted, section, table } from "./parts.js";
+
+/** A day, and some time for a nightly backup to end. */
+const OLD_SECONDS = 26 * 3600;
+
+/** @type {(reply: Replies["backups"], status: Data["status"]) => Child} */
+function backups({ backups: { newestAgeSeconds: age, inProgress, runs } }, status) {
+  const isDue = age === undefined || age > OLD_SECONDS;
+  const headline =
+    age === undefined ? "No backup is on record" : `The newest backup is ${duration(Math.max(1, age) * 1000)} old`;
+  return [
+    h(
+      "div.card.stack",
+      {},
+      h("h3.large", {}, badge(isDue ? "warn" : "good", headline)),
+      inProgress > 0 && h("p", {}, `This node is serving ${plural(inProgress, "backup")} now.`),
+      advise(
+        isDue
+          ? { purpose: "To take one, run in a terminal", command: backup(status) }
+          : {
+              purpose: "To see which moments can be restored, run in a terminal",
+              command: "tapdb restore --check --dir DIR",
+            },
+      ),
+    ),
+    runs.length > 0 &&
+      table(runs, (run) => run.begun, {
+        "Data as of": (run) => dateTime(run.asOf),
+        "Served by": (run) => run.member,
+        Took: (run) => duration(run.ended - run.begun),
+        Sent: (run) => bytes(run.bytes),
+      }),
+  ];
+}
+
+/** @param {Job[]} rows */
+const jobs = (rows) =>
+  table(rows, (job) => job._id, {
+    Job: (job) => [h("strong", {}, job._id), note(job.description), mendJob(job).map(advise)],
+    "Last run": (job) => badge(...outcome(job.lastRun)),
+    "Daily at": (job) => joined(job.at, job.timezone),
+    "Next run": (job) => (job.enabled === false ? "paused" : job.nextRun ? dateTime(job.nextRun) : null),
+  });
+
+/** @param {ReturnType<typeof lastRuns>} rows */
+const runs = (rows) =>
+  table(rows, (run) => [run.job, run.begun], {
+    Job: (run) => [run.job, note(run.errmsg)],
+    Result: (run) => badge(...outcome(run)),
+    Took: (run) => (run.ended ? duration(run.ended - run.begun) : null),
+    Begun: (run) => dateTime(run.begun),
+  });
+
+/** @type {View} */
+export const backupsView = {
+  id: "backups",
+  title: "Backups & jobs",
+  polls: { backups: 15, jobs: 15, jobRuns: 15 },
+  render(heard, choices) {
+    const ran = heard.data.jobRuns ? lastRuns(heard.data.jobRuns) : [];
+    return [
+      section(
+        "Backups",
+        null,
+        given(heard, "backups", (reply) => backups(reply, heard.data.status)),
+      ),
+      section(
+        "Jobs",
+        null,
+        given(heard, "jobs", (reply) =>
+          reply.rows.length
+            ? [firstOf(choices, "jobs", reply.rows, 20, jobs), omitted(reply.omitted?.rows)]
+            : empty("No jobs", "The shell's scheduleJob() has the primary copy a collection or a database every day."),
+        ),
+      ),
+      ran.length > 0 && section("Last runs", null, firstOf(choices, "runs", ran, 10, runs)),
+    ];
+  },
+};
