@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page's models, in cases that the set of page.test.js does not have.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { runInNewContext } from "node:vm";
+import * as d3 from "d3";
+import { markLabels } from "./page/model/charts.js";
+import { backup, mendLink } from "./page/model/commands.js";
+import { bytes, duration, literal } from "./page/model/format.js";
+import { connected, fold, wrap } from "./page/model/graph.js";
+import { mergeEvents, mergeSamples } from "./page/model/history.js";
+import { layOut } from "./page/model/layout.js";
+import { members, syncTree } from "./page/model/members.js";
+import { verdict } from "./page/model/verdict.js";
+
+/** A primary, and a secondary that is some seconds behind at each stage. */
+function pair(lags, options, self = 0) {
+  const row = (_id, stateStr, behind) => {
+    const [lastWrittenWallTime, lastDurableWallTime, lastAppliedWallTime] = behind.map((each) => 1e9 - each * 1000);
+    return {
+      _id,
+      name: `m${_id}`,
+      health: 1,
+      stateStr,
+      self: _id === self,
+      lastWrittenWallTime,
+      lastDurableWallTime,
+      lastAppliedWallTime,
+    };
+  };
+  return {
+    status: { members: [row(0, "PRIMARY", [0, 0, 0]), row(1, "SECONDARY", lags)] },
+    config: { config: { members: [{ _id: 0 }, { _id: 1, ...options }] } },
+  };
+}
+
+test("figures have units", () => {
+  assert.deepEqual([-5, 0.123, 1500, 90_000, 3_600_000].map(duration), ["0 ms", "0.12 ms", "1.5 s", "90 s", "60 min"]);
+  assert.deepEqual([0, 1536, 2 ** 30].map(bytes), ["0 B", "1.5 KiB", "1 GiB"]);
+});
+
+test("a name in a command stays one visible string", () => {
+  for (const name of ['"});quit();//', "a\\", "a\nb\u2028", "\u202e\u001b\u009b", "`${x}`"]) {
+    assert.equal(runInNewContext(literal(name)), name);
+    assert.match(literal(name), /^[ -~]+$/);
+  }
+  assert.equal(
+    backup({ set: "a'b", members: [{ name: "h:1" }] }),
+    "tapdb backup 'tapdb://h:1/?replicaSet=a'\\''b' --dir DIR",
+  );
+});
+
+test("only a single change is offered for skipping", () => {
+  const link = { kind: "Source", state: "STOPPED", origin: "a.o", target: "a.t", failedTask: { task: 7 } };
+  assert.equal(mendLink({ ...link, error: "the disk is full" }).length, 1);
+  assert.equal(
+    mendLink({ ...link, error: "task 7 failed: duplicate key" })[1].command,
+    'db.adminCommand({skipReplicationTask: "a.t", task: 7, from: "a.o"})',
+  );
+});
+
+test("lag is blamed on its stage, and a delay is none", () => {
+  assert.match(members(pair([29, 29, 30]))[1].lagging, /30 s behind, mostly in receiving/);
+  assert.match(members(pair([1, 1, 30]))[1].lagging, /applying/);
+  const delayed = members(pair([0, 0, 30], { hidden: true, secondaryDelaySecs: 30 }))[1];
+  assert.deepEqual([delayed.lagging, delayed.tags], ["", ["hidden", "delayed 30 s"]]);
+  assert.deepEqual(members(pair([0, 0, 0], { hidden: true, spare: true }))[1].tags, ["spare"]);
+});
+
+test("a secondary that lags does not call the set healthy", () => {
+  const data = { ...pair([0, 0, 60], {}, 1), login: {}, health: { problems: [], warnings: [] } };
+  assert.equal(verdict({ data, refusals: {} }).headline, "The set has 1 problem");
+});
+
+test("a circle of sync sources hides no member", () => {
+  const a = { host: "a", source: "b" };
+  const b = { host: "b", source: "a" };
+  assert.deepEqual(syncTree([a, b]), [{ member: a, followers: [{ member: b, followers: [] }] }]);
+});
+
+test("the history keeps an hour of one run, and the last version of an event", () => {
+  const samples = (run, time) => ({ run, time, series: { lag: { majority: time } } });
+  assert.deepEqual(mergeSamples(samples(1, [0, 9]), samples(1, [3_600_005])), samples(1, [9, 3_600_005]));
+  assert.equal(mergeSamples(samples(1, [0]), samples(2, [9])), undefined);
+  const events = (reason) => ({ run: 1, events: [{ id: 1, reason }] });
+  assert.deepEqual(mergeEvents(events(""), events("known")), events("known"));
+});
+
+test("marks that are close share a label", () => {
+  const marks = [0, 5, 9, 50].map((x, i) => ({ x, number: i + 1 }));
+  assert.deepEqual(
+    markLabels(marks, 40).map((label) => label.text),
+    ["1–3", "4"],
+  );
+});
+
+test("folding never hides a stopped link among running ones", () => {
+  const link = (from, to, condition = "running") => ({ from: { name: from }, to: { name: to }, condition, lag: 1 });
+  const many = Array.from({ length: 200 }, (_, i) => link(`s${i}`, "all"));
+  const groups = connected(fold([link("bad", "all", "stopped"), link("a", "b"), ...many]));
+  assert.deepEqual(
+    groups.map((group) => group.map((each) => `${each.from.name}: ${each.lag}`)),
+    [["bad: 1", "s0 and 199 more: 200"], ["a: 1"]],
+  );
+});
+
+test("no box or label of a random graph overlaps another or leaves the picture", () => {
+  globalThis.d3 = d3;
+  for (let seed = 1; seed <= 20; seed++) {
+    const random = d3.randomLcg(seed);
+    const below = (limit) => Math.floor(random() * limit);
+    const size = () => ({ width: 40 + below(120), height: 20 + below(60) });
+    const tree = d3.range(1, 10).map((box) => d3.shuffler(random)([box, below(box)]));
+    const ends = [...tree, ...d3.range(4).map(() => [below(10), below(10)])];
+    const { boxes, edges, width, height } = layOut(
+      d3.range(10).map(size),
+      ends.map(([from, to]) => ({ from, to, ...size() })),
+    );
+    const all = [...boxes, ...edges];
+    for (const [a, b] of d3.cross(all, all)) {
+      const isApart = 2 * Math.abs(a.x - b.x) > a.width + b.width || 2 * Math.abs(a.y - b.y) > a.height + b.height;
+      const isInside = Math.abs(2 * a.x - width) < width - a.width && Math.abs(2 * a.y - height) < height - a.height;
+      assert.ok(a === b ? isInside : isApart, `seed ${seed}`);
+    }
+  }
+});
+
+test("wrapping loses no character", () => {
+  assert.deepEqual(
+    wrap("shop.orders_abcdefghij", (line) => line.length <= 7),
+    ["shop.", "orders_", "abcdefg", "hij"],
+  );
+});
