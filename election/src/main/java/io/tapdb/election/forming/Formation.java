@@ -39,7 +39,7 @@ public final class Formation {
     if (conflict.isPresent()) {
       return new Move.Stuck(conflict.get());
     }
-    HostPort self = namesOf(own).stream().filter(listed::has).findFirst().orElse(null);
+    HostPort self = survey.namesOf(own).stream().filter(listed::has).findFirst().orElse(null);
     if (self == null) {
       return survey.silent().isEmpty()
           ? new Move.Stuck("--members does not name this node: other nodes answer at " + listed)
@@ -102,9 +102,14 @@ public final class Formation {
     SetConfig config = reportOf(primary).config().orElseThrow();
     MemberList members = MemberList.of(config);
     MemberList ofPrimary = reportOf(primary).listed();
-    if (namesOf(own).stream().anyMatch(members::has)) {
+    if (survey.namesOf(own).stream().anyMatch(members::has)) {
       // heartbeats bring it the configuration
       return ASK_AGAIN;
+    }
+    if (members.hosts().stream()
+        .anyMatch(host -> !listed.has(host) && survey.silent().containsKey(host))) {
+      return new Move.Wait(
+          "a member that is not listed may be this node under another name; " + survey.silence());
     }
     // it was removed on purpose, unless the list has shrunk with the set and now grows again
     if (own.hasData() && (ofPrimary.isEmpty() || ofPrimary.has(self))) {
@@ -157,15 +162,11 @@ public final class Formation {
 
   private Optional<String> oneNodeTwice() {
     return survey.reports().values().stream()
-        .map(report -> namesOf(report).stream().filter(listed::has).toList())
+        .map(report -> survey.namesOf(report).stream().filter(listed::has).toList())
         .filter(names -> names.size() > 1)
         .findFirst()
         .map(
             names -> "--members names one node twice, as " + names.get(0) + " and " + names.get(1));
-  }
-
-  private List<HostPort> namesOf(NodeReport node) {
-    return survey.hosts(report -> report.processId().equals(node.processId()));
   }
 
   private NodeReport reportOf(HostPort host) {

@@ -20,8 +20,8 @@ public sealed interface Move {
   record Stuck(String cause) implements Move {}
 
   /**
-   * Stops asking until its next start, as it is a member or was removed; the mismatch says how its
-   * list differs from its set.
+   * Changes nothing until its next start, as it is a member or was removed; the mismatch says how
+   * its list differs from its set.
    */
   record Done(Optional<String> mismatch) implements Move {}
 }

@@ -44,6 +44,11 @@ public record Survey(Map<HostPort, NodeReport> reports, Map<HostPort, String> si
     return reports.keySet().stream().filter(host -> kind.test(reports.get(host))).toList();
   }
 
+  /** The hosts at which that process has answered. */
+  public List<HostPort> namesOf(NodeReport node) {
+    return hosts(report -> report.processId().equals(node.processId()));
+  }
+
   /** Whom to ask next: also the members that the list lacks, since one may be the primary. */
   public List<HostPort> next(MemberList listed) {
     Stream<HostPort> named =

@@ -20,8 +20,11 @@ import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -39,6 +42,7 @@ public final class Forming {
   private static final int LOG_MISMATCH = 7310444;
   private static final long ANSWER_MILLIS = 5000;
   private static final long PAUSE_MILLIS = 500;
+  private static final long LONG_PAUSE_MILLIS = 5000;
 
   /** Time for the heartbeat of a member that the list lacks, before a set is founded. */
   private static final long LISTEN_MILLIS = 3000;
@@ -46,7 +50,10 @@ public final class Forming {
   private final Member member;
   private final NodePorts ports;
   private final FoundingRule rule;
-  private final long begunMillis;
+  private final Set<HostPort> heard = new HashSet<>();
+  private long reachableSince = Long.MAX_VALUE;
+  private long roundBegun;
+  private boolean isDone;
   private Survey last = Survey.NONE;
   private String lastReason = "";
   private String loggedReason = "";
@@ -55,7 +62,6 @@ public final class Forming {
     this.member = member;
     this.ports = ports;
     this.rule = rule;
-    this.begunMillis = nowMillis();
   }
 
   /** Begins with a member that has been started; does nothing if it has no list. */
@@ -70,7 +76,11 @@ public final class Forming {
   }
 
   private void surveyLater() {
-    ports.workers().reserve().schedule(PAUSE_MILLIS, () -> resume(() -> new Round().begin()));
+    ports
+        .workers()
+        .reserve()
+        .schedule(
+            isDone ? LONG_PAUSE_MILLIS : PAUSE_MILLIS, () -> resume(() -> new Round().begin()));
   }
 
   private void resume(Runnable task) {
@@ -85,24 +95,45 @@ public final class Forming {
   private void decide(NodeReport own, Survey survey) {
     Move move = Formation.next(own, last, survey, rule);
     last = survey;
+    heard.addAll(survey.reports().keySet());
+    if (!survey.namesOf(own).isEmpty()) {
+      reachableSince = Math.min(reachableSince, nowMillis());
+    }
+    if (isDone && !(move instanceof Move.Done)) {
+      // a node that has been a member does not add itself again
+      surveyLater();
+      return;
+    }
     switch (move) {
       case Move.Found found -> found(found.config());
       case Move.Join join -> join(join.primary(), join.config());
       case Move.Wait wait -> waitFor(wait.reason());
       case Move.Stuck stuck -> stuck(stuck.cause());
-      case Move.Done done ->
-          done.mismatch()
-              .ifPresent(
-                  cause ->
-                      warn(
-                          LOG_MISMATCH,
-                          "The list of members does not match the set, which stays as it is",
-                          cause));
+      case Move.Done done -> finish(own, done.mismatch());
+    }
+  }
+
+  /** A listed host that is no member gets no heartbeats, so it is asked until it has answered. */
+  private void finish(NodeReport own, Optional<String> mismatch) {
+    isDone = true;
+    if (mismatch.isPresent()) {
+      warn(
+          LOG_MISMATCH,
+          "The list of members does not match the set, which stays as it is",
+          mismatch.get());
+      return;
+    }
+    MemberList members = MemberList.of(own.config().orElseThrow());
+    if (!own.listed().hosts().stream()
+        .allMatch(host -> members.has(host) || heard.contains(host))) {
+      surveyLater();
     }
   }
 
   private void found(SetConfig config) {
-    if (nowMillis() - begunMillis < LISTEN_MILLIS) {
+    // since answers of that age, a node may have restarted on other data and founded a set
+    boolean isStale = nowMillis() - roundBegun >= LISTEN_MILLIS;
+    if (isStale || nowMillis() - reachableSince < LISTEN_MILLIS) {
       surveyLater();
       return;
     }
@@ -188,7 +219,12 @@ public final class Forming {
                             : () -> failed.accept(refusal(reply))),
                 // the text of a timeout differs each time
                 reason ->
-                    resume(() -> failed.accept(nowMillis() < deadline ? reason : "timed out"))));
+                    resume(
+                        () ->
+                            failed.accept(
+                                nowMillis() < deadline
+                                    ? reason.lines().findFirst().orElse("")
+                                    : "timed out"))));
   }
 
   private static String refusal(Doc reply) {
@@ -204,6 +240,7 @@ public final class Forming {
     private final Map<HostPort, String> silent = new HashMap<>();
 
     void begin() {
+      roundBegun = nowMillis();
       Doc question = new DocWriter().put(NodeReport.COMMAND, 1).build();
       for (HostPort host : hosts) {
         call(host, question, reply -> answered(host, reply), reason -> failed(host, reason));

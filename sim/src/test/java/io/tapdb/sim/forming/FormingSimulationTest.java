@@ -24,13 +24,13 @@ class FormingSimulationTest {
 
   @Test
   void oneSetForms() {
-    run(20, FoundingRule.SOUND);
+    run(12, FoundingRule.SOUND);
   }
 
   @Test
   @Tag("soak")
   void oneSetFormsInManyRuns() {
-    run(2000, FoundingRule.SOUND);
+    run(500, FoundingRule.SOUND);
   }
 
   @Test

@@ -113,6 +113,22 @@ class FormingTest {
   }
 
   @Test
+  void aWipedNodeWithAnOutdatedListIsFoundByItsSet() {
+    try (TestSet set = list(TestSet.of(1), "m0")) {
+      set.ok("test", INSERT);
+      set.add(Map.of()).restartListing(THREE);
+      set.add(Map.of()).restartListing(THREE);
+      awaitVoters(set, 3);
+
+      set.member(0).wipe();
+      set.member(0).restart();
+
+      set.until(() -> set.member(0).state().isReadable(), 60_000);
+      assertThat(set.member(0).documents("test", "c")).hasSize(1);
+    }
+  }
+
+  @Test
   void aRemovedMemberStaysOutUntilTheListHasShrunkAndGrowsAgain() {
     try (TestSet set = list(TestSet.of(3), THREE)) {
       awaitVoters(set, 3);
@@ -154,7 +170,10 @@ class FormingTest {
 
       assertThatThrownBy(() -> stranger.restartListing("m0,m1,also-m2"))
           .hasMessageContaining("belongs to a set of m2:27017");
+      set.isolate(stranger, true);
       stranger.restartListing(THREE);
+      set.advance(20_000);
+      set.isolate(stranger, false);
       assertSaysOnce(set, 2, "different sets of the same name");
     }
   }

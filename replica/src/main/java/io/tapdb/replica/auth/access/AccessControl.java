@@ -103,9 +103,12 @@ public final class AccessControl {
     expectsFirstUser = true;
   }
 
-  /** Whether it was started with a first user, and its data have never had a user or role. */
+  /** Whether clients need the first user that it was started with, and no user has existed yet. */
   public boolean awaitsFirstUser() {
-    return expectsFirstUser && cache.current().isUnused();
+    return expectsFirstUser
+        && cache.current().isUnused()
+        && isEnforced()
+        && member.view().state() != MemberState.ARBITER;
   }
 
   /** Whether the connection may set the node up without a login. */
