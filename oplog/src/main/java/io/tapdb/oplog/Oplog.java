@@ -390,7 +390,8 @@ public final class Oplog implements Closeable {
     }
   }
 
-  private synchronized void closeFiles() throws IOException {
+  /** Closes the files as the end of the process would: pending entries are lost. */
+  public synchronized void closeFiles() throws IOException {
     segments.close();
     space.closeSpare();
   }

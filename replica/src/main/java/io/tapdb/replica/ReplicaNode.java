@@ -339,6 +339,16 @@ public final class ReplicaNode implements AutoCloseable {
   /** Ends requests, flushes everything and closes the files. */
   @Override
   public void close() throws IOException {
+    data.close(stop());
+    history.close();
+  }
+
+  /**
+   * Ends requests and workers, and leaves the data open.
+   *
+   * @return whether the workers have ended in time
+   */
+  public boolean stop() {
     housekeeping.stop();
     context.requestHooks().audit().stopping();
     ttl.stop();
@@ -354,7 +364,6 @@ public final class ReplicaNode implements AutoCloseable {
     boolean quiet = ports.workers().stop();
     context.cursors().closeAll();
     checkpoints.closeAll();
-    data.close(quiet);
-    history.close();
+    return quiet;
   }
 }

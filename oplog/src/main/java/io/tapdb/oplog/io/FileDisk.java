@@ -36,9 +36,21 @@ public final class FileDisk implements LogDisk {
   private static final int ROOM_BYTES = 64 * 1024;
 
   private final Path directory;
+  private final boolean sparse;
 
   /** Creates the directory if it does not exist, and deletes incomplete segments in it. */
   public FileDisk(Path directory) throws IOException {
+    this(directory, false);
+  }
+
+  /**
+   * The same with a choice.
+   *
+   * @param sparse whether new files get their blocks only as they are written, for a log that is
+   *     likely to stay short
+   */
+  public FileDisk(Path directory, boolean sparse) throws IOException {
+    this.sparse = sparse;
     this.directory = DurableDirectories.create(directory);
     for (String name : list()) {
       if (name.endsWith(HALF_MADE)) {
@@ -81,7 +93,7 @@ public final class FileDisk implements LogDisk {
     try {
       byte[] zeros = new byte[(int) Math.min(size, CHUNK)];
       FileOfDisk file = new FileOfDisk(directory, channel, size);
-      for (long at = 0; at < size; at += zeros.length) {
+      for (long at = sparse ? size - 1 : 0; at < size; at += zeros.length) {
         file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
       }
       channel.force(true);

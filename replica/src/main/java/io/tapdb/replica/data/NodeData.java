@@ -14,6 +14,7 @@ import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
+import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.WriteAccounts;
@@ -123,11 +124,21 @@ public final class NodeData {
         !files.readOnlyBackup().isEmpty());
     Engine engine = Engine.open(engineSettings, stores, memory);
     engine.formatGate(formatGate);
-    Oplog oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
-    past = StartupFacts.read(files, settings.isMember());
-    whole =
-        new Recovery(engine, oplog, ports.log(), ports.clock(), past).run(settings.volatileStore());
-    openLevels(engine, oplog);
+    Oplog oplog = null;
+    try {
+      oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
+      past = StartupFacts.read(files, settings.isMember());
+      whole =
+          new Recovery(engine, oplog, ports.log(), ports.clock(), past)
+              .run(settings.volatileStore());
+      openLevels(engine, oplog);
+    } catch (IOException damaged) {
+      engine.close();
+      if (oplog != null) {
+        oplog.closeFiles();
+      }
+      throw damaged;
+    }
     catchingUpTo = OpTime.NULL;
     if (whole && past.copying() != null && oplog.has(past.copying().from())) {
       if (past.copying().until().isAfter(oplog.last())) {
@@ -159,17 +170,23 @@ public final class NodeData {
   }
 
   private static EnginePorts enginePorts(NodePorts ports, OplogJournal journal) throws IOException {
-    return new EnginePorts(
-        ports.stores().stableStore(),
-        ports.stores().spillStore(),
-        ports.stores().cache(),
-        ports.stores().localStore(),
-        ports.spills(),
-        journal,
-        ports.clock(),
-        ports.random(),
-        ports.workers(),
-        ports.onFault());
+    StableStore stable = ports.stores().stableStore();
+    try {
+      return new EnginePorts(
+          stable,
+          ports.stores().spillStore(),
+          ports.stores().cache(),
+          ports.stores().localStore(),
+          ports.spills(),
+          journal,
+          ports.clock(),
+          ports.random(),
+          ports.workers(),
+          ports.onFault());
+    } catch (IOException damaged) {
+      stable.close();
+      throw damaged;
+    }
   }
 
   private void durable(OpTime durable) {
@@ -365,6 +382,27 @@ public final class NodeData {
     now.flusher().close();
     now.oplog().commit();
     now.engine().close();
+  }
+
+  /** Stops committer and flusher, without their last round, and refuses further uses. */
+  public void halt() {
+    uses.close();
+    now.committer().close();
+    now.flusher().close();
+  }
+
+  /**
+   * Closes the files after {@link #halt}, once no thread of the node runs. Nothing is flushed.
+   *
+   * @param commit whether pending entries of the oplog are written, unlike in a crash
+   */
+  public void release(boolean commit) throws IOException {
+    now.engine().close();
+    if (commit) {
+      now.oplog().close();
+    } else {
+      now.oplog().closeFiles();
+    }
   }
 
   /**

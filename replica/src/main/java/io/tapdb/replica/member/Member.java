@@ -86,6 +86,7 @@ public final class Member implements Membership, DataEvents {
     this.data = setup.data().apply(this);
     this.search =
         new SelfDiscovery(ports.peers(), ports.workers().reserve(), loop, setup.processId());
+    ports.process().certainAddress().ifPresent(search::assumeOwn);
     this.outbox =
         new ElectionMessages(
             ports.peers(),

@@ -40,6 +40,11 @@ final class SelfDiscovery {
     this.processId = processId;
   }
 
+  /** Takes an address for this node's without asking it. */
+  void assumeOwn(HostPort host) {
+    own.add(host);
+  }
+
   /** Whether this address is known to be this node's. */
   boolean isOwn(HostPort host) {
     return own.contains(host);

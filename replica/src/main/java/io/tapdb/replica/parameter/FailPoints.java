@@ -25,10 +25,12 @@ public final class FailPoints {
   public static final String ON_RETRYABLE_WRITE = "onPrimaryTransactionalWrite";
   public static final String DROP_CONNECTIONS = "dropConnections";
   public static final String THROTTLE_APPLY = "throttleOplogApplication";
+  public static final String DELAY_REPLICATION = "delayReplication";
   public static final String FAIL_TASK = "failReplicationTask";
   public static final String LEAK_MEMORY = "leakMemory";
   private static final String HOSTS = "hosts";
   private static final String OUTGOING_ONLY = "outgoingOnly";
+  private static final String MILLIS = "millis";
   private static final String OPS_PER_SECOND = "opsPerSecond";
 
   private static final Map<String, Set<String>> FIELDS_BY_NAME =
@@ -54,6 +56,8 @@ public final class FailPoints {
           Set.of(HOSTS, OUTGOING_ONLY),
           THROTTLE_APPLY,
           Set.of(OPS_PER_SECOND),
+          DELAY_REPLICATION,
+          Set.of(MILLIS),
           FAIL_TASK,
           Set.of("task"),
           LEAK_MEMORY,
@@ -155,6 +159,9 @@ public final class FailPoints {
             && Numbers.toDouble(data.get(OPS_PER_SECOND)) > 0)) {
       throw bad("the fail point '" + name + "' needs a number 'opsPerSecond' above 0");
     }
+    if (name.equals(DELAY_REPLICATION) && !data.get(MILLIS).isNumber()) {
+      throw bad("the fail point '" + name + "' needs a number 'millis'");
+    }
     if (name.equals(FAIL_TASK) && !data.get("task").isNumber()) {
       throw bad("the fail point '" + name + "' needs a number 'task'");
     }
@@ -251,6 +258,12 @@ public final class FailPoints {
     return point == null || !point.fires(random)
         ? Double.POSITIVE_INFINITY
         : Numbers.toDouble(point.data.get(OPS_PER_SECOND));
+  }
+
+  /** The age that an entry must have before this member replicates it; 0 for any. */
+  public long replicationDelayMillis() {
+    Armed point = armed.isEmpty() ? null : armed.get(DELAY_REPLICATION);
+    return point == null || !point.fires(random) ? 0 : Numbers.toLong(point.data.get(MILLIS));
   }
 
   /** Fails a change in that task of the replication between clusters if its fail point is on. */

@@ -27,6 +27,11 @@ public interface ProcessFacts {
     return hostAndPort();
   }
 
+  /** An address that is known to be this node's without a call to it. */
+  default Optional<HostPort> certainAddress() {
+    return Optional.empty();
+  }
+
   /**
    * Says where this node listens, and which option makes it listen at the first of these hosts that
    * is this machine; empty if unknown. Resolves names, so it may block.

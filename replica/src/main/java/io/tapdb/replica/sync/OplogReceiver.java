@@ -236,6 +236,8 @@ final class OplogReceiver implements StreamListener {
       if (nextOfBatch == entries.size()) {
         inbox.remove();
         nextOfBatch = 0;
+      } else if (context.isHeldBack(entries.get(nextOfBatch))) {
+        starved = true;
       } else if (context.canAcceptMore() && context.oplog().hasRoomFor(entries.get(nextOfBatch))) {
         RawEntry entry = entries.get(nextOfBatch++);
         context.oplog().append(entry);

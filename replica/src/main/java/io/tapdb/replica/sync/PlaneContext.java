@@ -126,6 +126,12 @@ final class PlaneContext {
     return setup.failPoints().applyRate();
   }
 
+  /** Whether a fail point still keeps a received entry out of the oplog. */
+  boolean isHeldBack(RawEntry entry) {
+    long delay = setup.failPoints().replicationDelayMillis();
+    return delay > 0 && clock().millis() - entry.wallMillis() < delay;
+  }
+
   void report(Event event) {
     setup.events().report(event);
   }

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
@@ -82,6 +83,15 @@ public final class ServerLog implements NodeLog {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     return new ServerLog((LoggerContext) LoggerFactory.getILoggerFactory(), file, rotation);
+  }
+
+  /** The log of one node among others in a JVM, whose logging stays as it is. */
+  public static ServerLog apart(Path file) throws IOException {
+    checkWritable(file);
+    LoggerContext context = new LoggerContext();
+    context.setMDCAdapter(new LogbackMDCAdapter());
+    context.start();
+    return new ServerLog(context, file, Rotation.RENAME);
   }
 
   /** Drops what libraries log, in a tool that reports failures itself. */

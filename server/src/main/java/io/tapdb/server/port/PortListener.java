@@ -347,6 +347,19 @@ public final class PortListener implements AutoCloseable {
     }
   }
 
+  /** Stops listening and breaks all connections, as the end of the process would. */
+  public void disconnect() {
+    stopListening();
+    // connections that were just accepted are counted by their loops
+    awaitLoops();
+    connections.forEach(PortListener::closeAtOnce);
+    awaitLoops();
+  }
+
+  private void awaitLoops() {
+    loops.forEach(loop -> loop.submit(() -> {}).awaitUninterruptibly(2, TimeUnit.SECONDS));
+  }
+
   @Override
   public void close() {
     stopListening();

@@ -28,8 +28,14 @@ public final class DirectoryStores implements StoreFiles {
 
   private final DataDirectory directory;
   private final ServerOptions options;
+  private final Hosting hosting;
 
   public DirectoryStores(DataDirectory directory, ServerOptions options) {
+    this(directory, options, Hosting.OWN_JVM);
+  }
+
+  DirectoryStores(DataDirectory directory, ServerOptions options, Hosting hosting) {
+    this.hosting = hosting;
     this.directory = directory;
     this.options = options;
   }
@@ -39,7 +45,7 @@ public final class DirectoryStores implements StoreFiles {
     long given = options.cacheMegabytes() << 20;
     if (options.isVolatile()) {
       long offHeap = given > 0 ? given : MachineMemory.memoryEngineBytes();
-      long keys = Runtime.getRuntime().maxMemory() / 4;
+      long keys = hosting.heapBytes() / 4;
       return ChronicleStableStore.open(
           new ChronicleStableStore.Limits(offHeap, keys),
           directory.part("scratch").resolve("copies"));
@@ -61,7 +67,7 @@ public final class DirectoryStores implements StoreFiles {
 
   @Override
   public RecordCache cache() {
-    return new CaffeineCache(Runtime.getRuntime().maxMemory() / 4);
+    return new CaffeineCache(hosting.heapBytes() / 4);
   }
 
   @Override
@@ -71,7 +77,7 @@ public final class DirectoryStores implements StoreFiles {
 
   @Override
   public UserRequests userRequests() {
-    return new OperatorRequests(System.getenv(), directory.path());
+    return new OperatorRequests(hosting.environment(), directory.path());
   }
 
   @Override

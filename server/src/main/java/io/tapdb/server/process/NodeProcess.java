@@ -21,7 +21,6 @@ import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
 import io.tapdb.server.peer.ReplicationService;
 import io.tapdb.server.port.ConnectionAccount;
-import io.tapdb.server.port.FreeAddress;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
 import io.tapdb.server.security.NodeSecurity;
@@ -37,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** A node as a process: data directory, log, threads, port and shutdown. */
 public final class NodeProcess implements AutoCloseable {
@@ -50,28 +50,17 @@ public final class NodeProcess implements AutoCloseable {
   private static final int LOG_FAULT = 7310052;
   private static final int LOG_NOT_LOCAL = 7310053;
   private static final int LOG_UNKNOWN_PROTOCOL = 7310054;
-  private static final int LOG_FEW_FILES = 22184;
   private static final int LOG_MEMORY_ENGINE = 7310055;
   private static final int LOG_NOT_LEFT = 7310056;
-  private static final int LOG_PARTS_LOST = 7310058;
-  private static final int LOG_DIRECTORY_OPEN = 7310077;
-  private static final int FAULT_EXIT = 14;
   private static final long LEAVE_SECONDS = 20;
-  private static final int NETWORK_THREADS = 2;
-
-  /** With that many open files allowed, no warning is needed. */
-  private static final int MANY_CONNECTIONS = 5000;
-
-  private static final int RECOMMENDED_FILES = 64_000;
-  private static final long MIN_OPLOG_BYTES = 990L << 20;
-  private static final long MAX_OPLOG_BYTES = 50L << 30;
-  private static final int OPLOG_SHARE_OF_DISK = 20;
 
   private final ListenAddresses addresses;
   private final ServerLog log;
   private final NodeSecurity security;
   private final DataDirectory directory;
+  private final Hosting hosting;
   private final NodeWorkers workers;
+  private final Threads threads = new Threads(this::fault);
   private final PortListener port;
   private final GrpcFrontEnd grpc;
   private final WireFrontEnd wire;
@@ -89,44 +78,26 @@ public final class NodeProcess implements AutoCloseable {
       List<String> arguments,
       ServerLog log,
       NodeSecurity security,
-      LinkNetwork.Ways ways)
+      LinkNetwork.Ways ways,
+      Hosting hosting)
       throws IOException {
     this.security = security;
     this.addresses = addresses;
     this.log = log;
     this.boundPort = options.port();
-    this.directory = DataDirectory.open(options.dataDirectory(), options.storageEngine());
-    try {
-      // fail before the data is opened, which may take long
-      FreeAddress.check(addresses.withPort(options.port()));
-    } catch (IOException taken) {
-      directory.close();
-      throw taken;
-    }
-    warnOfDirectory();
-    Limits limits = Limits.ofHeap(Runtime.getRuntime().maxMemory());
+    this.hosting = hosting;
+    this.directory = MachineShare.directory(options, addresses, log);
+    Limits limits = Limits.ofHeap(hosting.heapBytes());
     this.workers =
-        new NodeWorkers(
-            limits.workers(), limits.workerQueue(), Runtime.getRuntime().maxMemory(), this::fault);
-    OplogSettings oplog = OplogSettings.ofSize(oplogBytes(options));
-    this.port = new PortListener(portSettings(OpenFiles.ofProcess(), limits, oplog));
+        new NodeWorkers(limits.workers(), limits.workerQueue(), hosting.heapBytes(), this::fault);
+    OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
+    this.port = new PortListener(MachineShare.portSettings(limits, oplog, log));
     this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
     this.process =
-        new RealProcess(options, addresses, arguments, log, port, security, network::reconnect);
+        new RealProcess(
+            options, addresses, arguments, log, port, security, network::reconnect, hosting);
     this.otherSets = network.otherSets(ways);
-    this.node =
-        ReplicaNode.open(
-            new NodeSettings(
-                options.setName(),
-                Runtime.getRuntime().maxMemory(),
-                oplog,
-                options.oplogMinRetentionHours(),
-                options.isVolatile(),
-                limits,
-                security.otherParameters(),
-                security.access(),
-                options.members()),
-            ports(options, process));
+    this.node = openNode(options, oplog, limits);
     port.setConnectionListener(node.log());
     port.chargeTo(new ConnectionAccount(node.memory(), node.log(), System::nanoTime));
     AtomicLong connectionIds = new AtomicLong();
@@ -138,27 +109,33 @@ public final class NodeProcess implements AutoCloseable {
             connectionIds,
             node.log(),
             workers.packers(),
-            Compressors.load(directory.part("scratch"), log));
+            hosting.isGuest()
+                ? Compressors.OF_THE_JDK
+                : Compressors.load(directory.part("scratch"), log));
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);
   }
 
-  private void warnOfDirectory() {
-    if (!directory.lost().isEmpty()) {
-      log.warn(
-          NodeLog.Component.STORAGE,
-          LOG_PARTS_LOST,
-          "Parts of the data folder were missing and are made anew; what they held comes back from"
-              + " the oplog, as far as that reaches",
-          new DocWriter().put("parts", String.join(", ", directory.lost())));
-    }
-    if (directory.isOpenToOthers()) {
-      log.warn(
-          NodeLog.Component.STORAGE,
-          LOG_DIRECTORY_OPEN,
-          "Other users of this machine can read the data folder, with all documents and password"
-              + " keys; run chmod 700 on it",
-          new DocWriter().put("dbPath", directory.path().toString()));
+  private ReplicaNode openNode(ServerOptions options, OplogSettings oplog, Limits limits)
+      throws IOException {
+    try {
+      return ReplicaNode.open(
+          new NodeSettings(
+              options.setName(),
+              hosting.heapBytes(),
+              oplog,
+              options.oplogMinRetentionHours(),
+              options.isVolatile(),
+              limits,
+              security.otherParameters(),
+              security.access(),
+              options.members()),
+          ports(options, process));
+    } catch (IOException | RuntimeException refused) {
+      workers.stop();
+      endThreads();
+      directory.close();
+      throw refused;
     }
   }
 
@@ -174,24 +151,7 @@ public final class NodeProcess implements AutoCloseable {
             security.encryption(), security.isLoginRequired(), replication::logIn));
   }
 
-  private PortListener.Settings portSettings(OpenFiles files, Limits limits, OplogSettings oplog) {
-    int connections = files.connections(limits.connections(), oplog);
-    if (connections < Math.min(limits.connections(), MANY_CONNECTIONS)) {
-      log.warn(
-          NodeLog.Component.CONTROL,
-          LOG_FEW_FILES,
-          "This process may have few files open, so there can be few connections; raise the limit"
-              + " (ulimit -n)",
-          new DocWriter()
-              .put("openFilesLimit", files.most())
-              .put("maxConnections", connections)
-              .put("recommendedMinimum", RECOMMENDED_FILES));
-    }
-    return PortListener.Settings.of(NETWORK_THREADS, connections, files.memberConnections());
-  }
-
   private void listen(ServerOptions options) throws IOException {
-    protect();
     node.history().resume();
     boundPort = port.listen(addresses.withPort(options.port()), grpc.start(), this::notGrpc);
     process.boundPort(boundPort);
@@ -203,6 +163,17 @@ public final class NodeProcess implements AutoCloseable {
    * @throws IOException if it cannot start; the message says what to do
    */
   public static NodeProcess start(ServerOptions options, List<String> arguments, ServerLog log)
+      throws IOException {
+    return start(options, arguments, log, Hosting.OWN_JVM, node -> {});
+  }
+
+  /** The same in any JVM, with a step before the node listens. */
+  public static NodeProcess start(
+      ServerOptions options,
+      List<String> arguments,
+      ServerLog log,
+      Hosting hosting,
+      Consumer<ReplicaNode> prepare)
       throws IOException {
     long begun = System.nanoTime();
     log.info(
@@ -229,9 +200,11 @@ public final class NodeProcess implements AutoCloseable {
     }
     NodeSecurity security = new NodeSecurity(options.security(), options.parameters(), log);
     NodeProcess process =
-        new NodeProcess(options, addresses, arguments, log, security, security::wayOf);
+        new NodeProcess(options, addresses, arguments, log, security, security::wayOf, hosting);
     process.node.exposure().ifPresent(process::warnOf);
     try {
+      process.protect();
+      prepare.accept(process.node);
       process.listen(options);
     } catch (IOException refused) {
       process.close();
@@ -257,7 +230,8 @@ public final class NodeProcess implements AutoCloseable {
         List.of(),
         log,
         security,
-        LinkNetwork.Ways.NONE);
+        LinkNetwork.Ways.NONE,
+        Hosting.OWN_JVM);
   }
 
   /** Also on standard error, which is seen even if the log goes to a file. */
@@ -295,25 +269,17 @@ public final class NodeProcess implements AutoCloseable {
     return node;
   }
 
-  private static long oplogBytes(ServerOptions options) throws IOException {
-    if (options.oplogMegabytes() > 0) {
-      return options.oplogMegabytes() << 20;
-    }
-    long free = options.dataDirectory().toFile().getUsableSpace();
-    return Math.clamp(free / OPLOG_SHARE_OF_DISK, MIN_OPLOG_BYTES, MAX_OPLOG_BYTES);
-  }
-
   private NodePorts ports(ServerOptions options, RealProcess process) throws IOException {
     Path scratch = directory.part("scratch");
     RocksLibrary.load(scratch);
     return new NodePorts(
-        new FileDisk(directory.part("oplog")),
-        new DirectoryStores(directory, options),
+        new FileDisk(directory.part("oplog"), hosting.isGuest()),
+        new DirectoryStores(directory, options, hosting),
         () -> new FileSpill(scratch),
         new SystemClock(),
         new SharedRandom(),
         workers,
-        new Threads(this::fault),
+        threads,
         network.peers(),
         otherSets,
         log,
@@ -336,13 +302,13 @@ public final class NodeProcess implements AutoCloseable {
     var unused = connection.close();
   }
 
-  /** Ends the process at once: memory can no longer be trusted, the disk can. */
+  /** Ends the node at once: memory can no longer be trusted, the disk can. */
   private void fault(Throwable cause) {
     try {
       report(cause);
     } finally {
       // halts even if memory or disk are too damaged to report the fault
-      Runtime.getRuntime().halt(FAULT_EXIT);
+      hosting.halt().accept(cause);
     }
   }
 
@@ -390,11 +356,54 @@ public final class NodeProcess implements AutoCloseable {
     replication.goodbye();
     grpc.close();
     node.close();
+    endThreads();
+    directory.close();
+    log.info(NodeLog.Component.CONTROL, LOG_CLOSED, "Shut down");
+  }
+
+  /** How a node ends whose JVM goes on. */
+  public enum Ending {
+    /** A primary hands over, and the oplog is completed. */
+    HANDOVER,
+    /** The oplog is completed; for a set that ends as a whole. */
+    COMMIT,
+    /** Clients, members and files see what they would after {@code kill -9}. */
+    CRASH
+  }
+
+  /**
+   * Ends a node whose JVM goes on. Its stores are closed after its last thread has ended, because a
+   * late call into them would crash that JVM. The next start replays the oplog.
+   */
+  public void end(Ending how) throws IOException {
+    if (!closed.compareAndSet(false, true)) {
+      return;
+    }
+    if (how == Ending.HANDOVER) {
+      leaveSet();
+      replication.goodbye();
+    }
+    port.disconnect();
+    boolean quiet = node.stop();
+    node.data().halt();
+    grpc.close();
+    if (!endThreads() || !(quiet || workers.stop())) {
+      throw new IOException("some requests did not end, so " + directory.path() + " stays open");
+    }
+    try (directory) {
+      node.data().release(how != Ending.CRASH);
+      if (how != Ending.CRASH) {
+        node.history().close();
+      }
+    }
+  }
+
+  private boolean endThreads() {
+    boolean ended = threads.stop();
     otherSets.close();
     network.close();
     port.close();
     security.close();
-    directory.close();
-    log.info(NodeLog.Component.CONTROL, LOG_CLOSED, "Shut down");
+    return ended;
   }
 }

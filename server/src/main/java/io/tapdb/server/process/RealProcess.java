@@ -31,6 +31,7 @@ final class RealProcess implements ProcessFacts {
   private final PortListener port;
   private final TransportSecurity transport;
   private final Consumer<HostPort> reconnect;
+  private final Hosting hosting;
   private volatile int boundPort;
 
   /** Facts about this process; the port is set when it is known. */
@@ -41,7 +42,9 @@ final class RealProcess implements ProcessFacts {
       ServerLog log,
       PortListener port,
       TransportSecurity transport,
-      Consumer<HostPort> reconnect) {
+      Consumer<HostPort> reconnect,
+      Hosting hosting) {
+    this.hosting = hosting;
     this.options = options;
     this.addresses = addresses;
     this.arguments = arguments;
@@ -79,6 +82,14 @@ final class RealProcess implements ProcessFacts {
   @Override
   public String addressForNewSet() {
     return new OwnAddress(addresses, boundPort).forNewSet();
+  }
+
+  /** Spares a guest that is a set of one the start of gRPC's client, a fifth of its own. */
+  @Override
+  public Optional<HostPort> certainAddress() {
+    return hosting.isGuest()
+        ? HostPort.parse(options.bindAddress() + ":" + options.port())
+        : Optional.empty();
   }
 
   @Override
@@ -243,6 +254,6 @@ final class RealProcess implements ProcessFacts {
   /** Shuts down on a thread of its own, so that the reply to the request can still be sent. */
   @Override
   public void shutDown(int exitCode) {
-    Thread.ofPlatform().name("exit").start(() -> System.exit(exitCode));
+    hosting.exit().accept(exitCode);
   }
 }

@@ -6,14 +6,21 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.io.Committer;
 import io.tapdb.replica.port.NodePorts;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The threads for a node's background work. */
 final class Threads implements NodePorts.Threads {
+  private static final int STOP_SECONDS = 30;
+
   private final Consumer<Throwable> onFault;
+  private final List<ExecutorService> serial = new CopyOnWriteArrayList<>();
 
   Threads(Consumer<Throwable> onFault) {
     this.onFault = onFault;
@@ -22,7 +29,15 @@ final class Threads implements NodePorts.Threads {
   @Override
   public Executor serial(String name) {
     ExecutorService thread =
-        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name(name).factory());
+        new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name(name).factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+    serial.add(thread);
     return task ->
         thread.execute(
             () -> {
@@ -32,6 +47,22 @@ final class Threads implements NodePorts.Threads {
                 onFault.accept(fault);
               }
             });
+  }
+
+  /** Ends the serial threads after the tasks that they have; false if that takes too long. */
+  boolean stop() {
+    serial.forEach(ExecutorService::shutdown);
+    try {
+      for (ExecutorService each : serial) {
+        if (!each.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   @Override

@@ -19,6 +19,9 @@ import org.xerial.snappy.SnappyLoader;
  * libraries, which have to be extracted to a file to be loaded.
  */
 public final class Compressors {
+  /** Those that need no library. */
+  public static final List<String> OF_THE_JDK = List.of("zlib");
+
   private static final int LOG_MISSING = 7310082;
   private static final String FILES = "{libzstd,snappy-}*";
 

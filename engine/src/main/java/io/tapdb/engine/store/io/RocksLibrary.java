@@ -24,7 +24,7 @@ public final class RocksLibrary {
    *
    * @param directory exists, and is emptied at the next start if the process is killed meanwhile
    */
-  public static void load(Path directory) throws IOException {
+  public static synchronized void load(Path directory) throws IOException {
     if (System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
       try {
         NativeLibraryLoader.getInstance().loadLibrary(directory.toString());

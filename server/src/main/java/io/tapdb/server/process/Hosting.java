@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.process;
+
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * What a node may take from the JVM that it runs in, and how it ends.
+ *
+ * @param isGuest whether the JVM is another program's. A guest sets no system property, ignores the
+ *     environment, and takes disk space only as it needs it
+ * @param heapBytes the heap from which its limits and caches follow
+ * @param exit ends the node after the command {@code shutdown}, with an exit code; does not block
+ * @param halt ends the node at once after a fault; called on any of its threads
+ */
+public record Hosting(boolean isGuest, long heapBytes, IntConsumer exit, Consumer<Throwable> halt) {
+  private static final int FAULT_EXIT = 14;
+
+  /** The node has the JVM to itself, and ends with it. */
+  public static final Hosting OWN_JVM =
+      new Hosting(
+          false,
+          Runtime.getRuntime().maxMemory(),
+          code -> Thread.ofPlatform().name("exit").start(() -> System.exit(code)),
+          cause -> Runtime.getRuntime().halt(FAULT_EXIT));
+
+  Map<String, String> environment() {
+    return isGuest ? Map.of() : System.getenv();
+  }
+}
