@@ -29,6 +29,7 @@
     <module>replica</module>
     <module>driver</module>
     <module>server</module>
+    <module>embedded</module>
     <module>shell</module>
     <module>tools</module>
     <module>sim</module>
@@ -190,6 +191,11 @@
       <dependency>
         <groupId>io.tapdb</groupId>
         <artifactId>tapdb-driver</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.tapdb</groupId>
+        <artifactId>tapdb-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

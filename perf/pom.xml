@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-shell</artifactId>
     </dependency>
     <dependency>

@@ -1,3 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Programs outside of this build that use TapDB's Java driver, made as the README says. */
+/**
+ * Programs outside of this build that use the Java driver or an embedded set, as the README says.
+ */
 package io.tapdb.acceptance.dependency;

@@ -171,6 +171,13 @@ class DocsTest {
           .as(page)
           .isEqualTo(version);
     }
+    for (String page :
+        List.of("README.md", "docs/embedded.md", "examples/embedded-junit/pom.xml")) {
+      assertThat(
+              Docs.found(source(page), "tapdb-embedded(?:</artifactId>\\s*<version>|:)([\\w.-]+)"))
+          .as(page)
+          .isEqualTo(version);
+    }
   }
 
   @Test

@@ -40,7 +40,7 @@ final class Layers {
       Map.of(
           "io.grpc..", Set.of("proto", "server", "driver", "perf", "acceptance"),
           "com.google.protobuf..", Set.of("proto", "server", "driver", "perf", "acceptance"),
-          "io.netty..", Set.of("server", "driver", "perf"),
+          "io.netty..", Set.of("server", "embedded", "driver", "perf"),
           "org.rocksdb..", Set.of("engine"),
           "net.openhft..", Set.of("engine"),
           "io.micrometer..", Set.of("server"));
@@ -68,6 +68,7 @@ final class Layers {
         Set.of("document", "oplog", "engine", "election", "flowcontrol", "mirrorreads");
     allowed.put("replica", logic);
     allowed.put("server", with(logic, "replica", "proto"));
+    allowed.put("embedded", with(logic, "replica", "server"));
     allowed.put("driver", Set.of("proto"));
     allowed.put("shell", Set.of("driver"));
     allowed.put("tools", with(logic, "proto", "replica", "server", "driver", "shell"));

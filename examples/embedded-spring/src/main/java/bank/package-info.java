@@ -1,0 +1,3 @@
+// SPDX-License-Identifier: Apache-2.0
+/** A Spring Boot application that knows nothing of TapDB. */
+package bank;
