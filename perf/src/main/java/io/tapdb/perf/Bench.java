@@ -18,6 +18,7 @@ import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.set.MirrorBenchmark;
 import io.tapdb.perf.set.ReplicationBenchmark;
 import io.tapdb.perf.set.WriteBenchmark;
+import io.tapdb.perf.startup.EmbeddedBenchmark;
 import io.tapdb.perf.startup.StartupBenchmark;
 import io.tapdb.perf.stream.StreamBenchmark;
 import io.tapdb.perf.transaction.TransactionBenchmark;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Option;
       LinkBenchmark.class,
       YcsbBenchmark.class,
       StartupBenchmark.class,
+      EmbeddedBenchmark.class,
       PartsBenchmark.class,
       WireBenchmark.class,
       AccessBenchmark.class,
