@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.SetShape;
+import io.tapdb.embedded.EmbeddedTapDb;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.Source;
 import java.io.ByteArrayOutputStream;
@@ -32,36 +31,31 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Goal: the code in the docs works on a real set of one node in its own process. */
+/** Goal: the code in the docs works on a real set of one member. */
 @Tag("full")
 class DocsOnNodeTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
 
   @TempDir private static Path directory;
 
-  private static NodeUnderTest node;
+  private static EmbeddedTapDb set;
+  private static TapClient client;
 
   @BeforeAll
-  static void startNode() throws IOException {
-    node = NodeUnderTest.start(directory.resolve("data"), "--oplogSize", "64", "--replSet", "rs0");
-    TapDatabase admin = node.client().database("admin");
-    Document member = new Document("_id", 0).append("host", "127.0.0.1:" + node.port());
-    admin.runCommand(
-        new Document(
-            "replSetInitiate", new Document("_id", "rs0").append("members", List.of(member))));
-    TestCluster.await(
-        "a primary",
-        () -> admin.runCommand(new Document("hello", 1)).getBoolean("isWritablePrimary"));
+  static void startSet() {
+    set = EmbeddedTapDb.start();
+    client = TapClient.connect(set.uri());
   }
 
   @AfterAll
-  static void stopNode() {
-    node.close();
+  static void stopSet() {
+    client.close();
+    set.close();
   }
 
   @BeforeEach
   void forgetOtherExamples() {
-    node.client().database("shop").drop();
+    client.database("shop").drop();
   }
 
   private static Source page(String path) throws IOException {
@@ -96,35 +90,29 @@ class DocsOnNodeTest {
   @Test
   void theDriverCreatesTheTimeSeriesOfItsPage() throws Exception {
     run("Series", Docs.blocks(page("docs/time-series.md"), "java").getFirst());
-    assertThat(node.client().database("shop").runCommand(new Document("collStats", "prices")))
+    assertThat(client.database("shop").runCommand(new Document("collStats", "prices")))
         .containsKey("timeseries");
   }
 
   @Test
   void theTransactionOfItsPageMovesMoney() throws Exception {
-    try (TestCluster set = TestCluster.start(directory.resolve("set"), SetShape.of(1));
-        TapClient client = set.connect("")) {
-      TapDatabase bank = client.database("bank");
-      for (String collection : List.of("checking", "savings")) {
-        bank.collection(collection).insertOne(new Document("_id", 1).append("balance", 500));
-      }
-      String example = Docs.blocks(page("docs/transactions.md"), "java").getFirst();
-      assertThat(run("Transfer", example, set.host(0))).isEmpty();
-      assertThat(bank.collection("checking").findOne(new Document())).containsEntry("balance", 400);
-      assertThat(bank.collection("savings").findOne(new Document())).containsEntry("balance", 600);
-
-      run(
-          "OfficialTransfer",
-          Docs.blocks(page("docs/transactions.md"), "java").get(1),
-          set.host(0));
-      assertThat(bank.collection("checking").findOne(new Document())).containsEntry("balance", 300);
-      assertThat(bank.collection("savings").findOne(new Document())).containsEntry("balance", 700);
+    TapDatabase bank = client.database("bank");
+    for (String collection : List.of("checking", "savings")) {
+      bank.collection(collection).insertOne(new Document("_id", 1).append("balance", 500));
     }
+    String example = Docs.blocks(page("docs/transactions.md"), "java").getFirst();
+    assertThat(run("Transfer", example)).isEmpty();
+    assertThat(bank.collection("checking").findOne(new Document())).containsEntry("balance", 400);
+    assertThat(bank.collection("savings").findOne(new Document())).containsEntry("balance", 600);
+
+    run("OfficialTransfer", Docs.blocks(page("docs/transactions.md"), "java").get(1));
+    assertThat(bank.collection("checking").findOne(new Document())).containsEntry("balance", 300);
+    assertThat(bank.collection("savings").findOne(new Document())).containsEntry("balance", 700);
   }
 
   @Test
   void theSearchIndexOfItsPageFollowsTheCollection() throws Exception {
-    TapDatabase shop = node.client().database("shop");
+    TapDatabase shop = client.database("shop");
     TapCollection<Document> stock = shop.collection("stock");
     stock.insertOne(new Document("_id", 1).append("name", "Red Apple"));
     String example = Docs.blocks(page("docs/change-streams.md"), "java").getFirst();
@@ -152,12 +140,8 @@ class DocsOnNodeTest {
         () -> shop.collection("words").countDocuments(new Document("words", word)) == count);
   }
 
-  private static List<String> run(String name, String statements) throws Exception {
-    return run(name, statements, "127.0.0.1:" + node.port());
-  }
-
   /** Compiles the statements of a main method, runs them on a node, and returns what they print. */
-  private static List<String> run(String name, String statements, String address) throws Exception {
+  private static List<String> run(String name, String statements) throws Exception {
     String program =
         """
         import com.mongodb.client.*;
@@ -173,7 +157,7 @@ class DocsOnNodeTest {
           }
         }
         """
-            .formatted(name, statements.replace("127.0.0.1:27017", address));
+            .formatted(name, statements.replace("127.0.0.1:27017", set.host(0)));
     Path file = directory.resolve(name + ".java");
     Files.writeString(file, program);
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
