@@ -29,10 +29,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class FaultsTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** No election here may depend on the timeout. */
+  /** Longer than a busy machine stalls, and shorter than the drivers wait for a primary. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
   @RegisterExtension
   static final TapDbExtension TAPDB =
-      new TapDbExtension(EmbeddedOptions.ofMembers(3).withElectionTimeout(HOUR));
+      new TapDbExtension(EmbeddedOptions.ofMembers(3).withElectionTimeout(TIMEOUT));
 
   private final EmbeddedTapDb set = TAPDB.set();
   private final MongoClient mongo = MongoClients.create(set.uri());

@@ -118,7 +118,7 @@ class ServerProcessTest {
         assertThat(other.err().getFirst())
             .contains("cannot listen on 127.0.0.1:" + node.port())
             .contains("another --port");
-        assertThat(data.resolveSibling("other/base")).as("not opened").isEmptyDirectory();
+        assertThat(data.resolveSibling("other")).doesNotExist();
       }
     }
   }

@@ -45,13 +45,23 @@ class EmbeddedAsDependencyTest {
         .containsPattern("Tests run: [1-9], Failures: 0, Errors: 0, Skipped: 0");
   }
 
-  @Test
-  void theExamplesPassWithTheJar() throws IOException {
+  private void installTheJar() throws IOException {
     Path jar = ROOT.resolve("embedded/target/" + JAR);
     Assumptions.assumeTrue(Files.exists(jar), "there is no jar; run ./tapdb package");
-    Files.createSymbolicLink(directory.resolve(JAR), jar);
+    Files.copy(jar, directory.resolve(JAR));
     type(directory, "README.md", "mvn install:install-file");
+  }
+
+  @Test
+  void theExamplePassesWithTheJar() throws IOException {
+    installTheJar();
     testExample("README.md", "embedded-junit");
+  }
+
+  @Test
+  @Tag("soak")
+  void springBootHasItsOwnVersionsOfTheLibraries() throws IOException {
+    installTheJar();
     testExample("docs/embedded.md", "embedded-spring");
   }
 

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -62,6 +64,17 @@ class PackagesTest {
         .contains("Redistributions in binary form", "META-INF/NOTICE.txt of lucene-core")
         .doesNotContain("<year>");
     assertThat(packages.unpacked().resolve("runtime/legal/java.base")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void theEmbeddedLibraryHasTheNoticeAndNoJavaScriptEngine(Packages packages) throws IOException {
+    Assumptions.assumeTrue(
+        Files.exists(Build.PROJECT.resolve("embedded/target/content")), "run ./tapdb package");
+    try (JarFile jar = new JarFile(packages.file(".jar").toFile())) {
+      assertThat(jar.stream().map(JarEntry::getName))
+          .contains("META-INF/NOTICE", "META-INF/tapdb/class-path")
+          .noneMatch(name -> name.matches(".*(js-language|truffle|tapdb-shell).*"));
+    }
   }
 
   @Test

@@ -300,8 +300,12 @@ public final class GuestSet implements EmbeddedTapDb {
   @Override
   public void recover() {
     heal();
-    members.forEach(GuestMember::checkSound);
-    startAll();
+    try {
+      members.forEach(GuestMember::checkSound);
+    } finally {
+      // a fatal error fails one test, not all that follow
+      startAll();
+    }
     settle();
   }
 
