@@ -5,6 +5,7 @@ import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.against.AgainstBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.catalog.CollectionsBenchmark;
+import io.tapdb.perf.console.ConsoleBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Option;
       AccessBenchmark.class,
       BackupBenchmark.class,
       MigrateBenchmark.class,
+      ConsoleBenchmark.class,
       IdleBenchmark.class
     })
 public final class Bench {

@@ -70,7 +70,8 @@ public record SetShape(
     return withOption("--setParameter", name + "=" + value);
   }
 
-  private SetShape withOption(String name, String value) {
+  /** Returns this shape with an option for every node. */
+  public SetShape withOption(String name, String value) {
     List<String> more = new ArrayList<>(options);
     more.addAll(List.of(name, value));
     return new SetShape(members, duties, settings, oplogMegabytes, more, jvmFlags);
