@@ -26,7 +26,7 @@ public final class TestNode {
   }
 
   /** The command that starts a node. */
-  static List<String> command() {
+  public static List<String> command() {
     return TestLauncher.command("start", List.of("-Xmx512m"));
   }
 
