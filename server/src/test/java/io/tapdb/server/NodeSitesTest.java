@@ -57,7 +57,17 @@ final class NodeSitesTest {
   @Test
   void everyViewHasItsData() throws IOException {
     for (String name :
-        List.of("login", "status", "config", "health", "links", "backups", "jobs", "jobRuns")) {
+        List.of(
+            "login",
+            "status",
+            "config",
+            "health",
+            "samples",
+            "events?after=1",
+            "links",
+            "backups",
+            "jobs",
+            "jobRuns")) {
       assertThat(get("/api/" + name).code()).as(name).isZero();
     }
     assertThat(get("/api/cluster").code()).isEqualTo(76);

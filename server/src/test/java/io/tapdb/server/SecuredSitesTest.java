@@ -112,7 +112,9 @@ final class SecuredSitesTest {
   @Test
   void pollsLogInOnceAndChangesOfTheUserApplyAtOnce() throws IOException {
     run("shop", "{createUser: 'poller', pwd: 'é:1', " + MONITOR + "}");
-    for (String name : List.of("login", "links", "backups", "jobs", "jobRuns", "now", "slow")) {
+    for (String name :
+        List.of(
+            "login", "samples", "events", "links", "backups", "jobs", "jobRuns", "now", "slow")) {
       assertThat(get("/api/" + name, "poller@shop:é:1").code()).as(name).isZero();
     }
     assertLoggedOnce("Successfully authenticated", "poller");
@@ -135,8 +137,8 @@ final class SecuredSitesTest {
     run("admin", "{createUser: 'none', pwd: 'p', roles: []}");
     for (String name :
         List.of(
-            "status", "config", "health", "links", "cluster", "backups", "jobs", "jobRuns", "now",
-            "slow")) {
+            "status", "config", "health", "samples", "events", "links", "cluster", "backups",
+            "jobs", "jobRuns", "now", "slow")) {
       assertThat(get("/api/" + name, "none:p").code()).as(name).isEqualTo(13);
     }
     assertThat(get("/metrics", "none:p").status()).isEqualTo(403);

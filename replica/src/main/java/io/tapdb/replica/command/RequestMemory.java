@@ -41,6 +41,7 @@ record RequestMemory(OperationRegistry operations) {
           "saslStart",
           "saslContinue",
           "authenticate",
+          "connectionStatus",
           "currentOp",
           "serverStatus",
           "getLog",

@@ -123,11 +123,13 @@ public final class LocalCluster {
 
   /** A line for people with the addresses of the members' consoles, if any has one. */
   public Optional<String> consoles() {
+    // an arbiter has no users who could log in
     return members.stream()
+        .filter(member -> !layout.auth() || !layout.isArbiter(members.indexOf(member)))
         .flatMap(member -> member.console().stream())
         .map(URI::toString)
         .reduce((some, next) -> some + "  " + next)
-        .map(all -> "See the set in a browser, at any member:  " + all);
+        .map(all -> "See the set in a browser:  " + all);
   }
 
   private Process startOne(int number, int httpPort) throws IOException {

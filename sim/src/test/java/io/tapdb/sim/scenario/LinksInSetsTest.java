@@ -333,7 +333,8 @@ class LinksInSetsTest {
       assertThat(health.toString())
           .contains("linkStopped", "test.from to test.to", "task 2 failed");
       set.ok("admin", "{skipReplicationTask: 'test.to', task: 2}");
-      set.ok("admin", "{startReplication: 'test.to'}");
+      String remedy = health.get("problems").doc().documents().getLast().get("command").string();
+      set.ok("admin", remedy.replaceFirst("db.adminCommand\\((.*)\\)", "$1"));
       set.advance(100);
       assertThat(set.primary().documents("test", "to")).hasSize(3);
     }
