@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.overload;
 
-import io.tapdb.acceptance.overload.NodeCpu.Times;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.perf.set.NodeCpu.Times;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.tapdb.acceptance.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.acceptance.overload.NodeCpu.Times;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.perf.set.NodeCpu.Times;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import java.io.File;

@@ -4,9 +4,10 @@ package io.tapdb.acceptance.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.acceptance.overload.Manner.Reading;
-import io.tapdb.acceptance.overload.NodeCpu.Times;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
+import io.tapdb.perf.set.NodeCpu;
+import io.tapdb.perf.set.NodeCpu.Times;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.ChildProcess;
+import io.tapdb.perf.set.NodeCpu;
 import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TemporaryDirectory;
@@ -18,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -34,33 +33,38 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures the CPU time of an idle primary with and without the requests of an open page, by turns.
- * It asks for all views at once, which is more than the page does, and logs in with each request.
+ * The compilers are left out: in a young JVM their time varies by more than the page costs.
  */
 @Command(
     name = "console",
     description = "Measures what an open console costs a node with many links.",
     mixinStandardHelpOptions = true)
 public final class ConsoleBenchmark implements Callable<Integer> {
-  /** What the page asks for, by the seconds between its requests. */
-  private static final Map<Integer, List<String>> POLLS =
-      Map.of(
-          1,
-          List.of("status"),
-          5,
-          List.of("health", "samples", "now"),
-          10,
-          List.of("events", "slow"),
-          15,
-          List.of("links", "backups", "jobs", "jobRuns"));
+  /** What the page always asks for, with the seconds between its requests. */
+  private static final Map<String, Integer> ALWAYS =
+      Map.of("status", 1, "health", 10, "events", 10);
+
+  private enum View {
+    SET,
+    HOUR,
+    LINKS,
+    BACKUPS,
+    NOW
+  }
+
+  @Option(
+      names = "--view",
+      description = "one of ${COMPLETION-CANDIDATES} (default: LINKS, the costliest)")
+  private View view = View.LINKS;
 
   @Option(names = "--links", description = "number of mirrors (default: 200)")
   private int links = 200;
 
-  @Option(names = "--pairs", description = "pairs of turns, after one to warm up (default: 4)")
-  private int pairs = 4;
+  @Option(names = "--pairs", description = "pairs of turns, after one to warm up (default: 3)")
+  private int pairs = 3;
 
-  @Option(names = "--seconds", description = "length of a turn (default: 15)")
-  private int seconds = 15;
+  @Option(names = "--seconds", description = "length of a turn (default: 20)")
+  private int seconds = 20;
 
   @Mixin private final ReportOptions options = new ReportOptions();
 
@@ -75,18 +79,31 @@ public final class ConsoleBenchmark implements Callable<Integer> {
         TestCluster set =
             TestCluster.start(
                 directory.path(),
-                SetShape.of(3).withOption("--httpPort", "0"),
+                NodeCpu.withSteadyThreads(SetShape.of(3)).withOption("--httpPort", "0"),
                 SetAccess.withLogins(directory.path()));
         HttpClient browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       int primary = set.awaitPrimary();
       createLinks(set.direct(primary).database("shop"));
       Page page = new Page(browser, address(set.log(primary)), createUser(set, primary));
-      measure(set.process(primary), page, report);
+      measure(new NodeCpu(set.process(primary).pid()), page, report);
     }
     return report.conclude();
   }
 
   private record Page(HttpClient browser, URI address, String authorization) {}
+
+  private Map<String, Integer> polls() {
+    Map<String, Integer> all = new HashMap<>(ALWAYS);
+    all.putAll(
+        switch (view) {
+          case SET -> Map.of();
+          case HOUR -> Map.of("samples", 5);
+          case LINKS -> Map.of("links", 20);
+          case BACKUPS -> Map.of("backups", 15, "jobs", 15, "jobRuns", 15);
+          case NOW -> Map.of("now", 5, "slow", 10);
+        });
+    return all;
+  }
 
   private void createLinks(TapDatabase database) {
     for (int i = 0; i < links; i++) {
@@ -114,13 +131,13 @@ public final class ConsoleBenchmark implements Callable<Integer> {
     return URI.create(Document.parse(line).get("attr", Document.class).getString("url"));
   }
 
-  private void measure(ChildProcess node, Page page, Report report)
+  private void measure(NodeCpu node, Page page, Report report)
       throws IOException, InterruptedException {
-    var unused = percentOfCore(node, page, POLLS);
+    var unused = percentOfCore(node, page, polls());
     double before = percentOfCore(node, page, Map.of());
     double cost = 0;
     for (int pair = 0; pair < pairs; pair++) {
-      double open = percentOfCore(node, page, POLLS);
+      double open = percentOfCore(node, page, polls());
       double after = percentOfCore(node, page, Map.of());
       report.line(
           String.format(
@@ -134,22 +151,24 @@ public final class ConsoleBenchmark implements Callable<Integer> {
       before = after;
     }
     report.fact("percentOfCore", cost);
-    report.targets().below("an open console: CPU time", 1, cost, " % of a core");
+    report.targets().below("an open console: CPU time without compilers", 1, cost, " % of a core");
   }
 
-  private double percentOfCore(ChildProcess node, Page page, Map<Integer, List<String>> polls)
+  private double percentOfCore(NodeCpu node, Page page, Map<String, Integer> polls)
       throws IOException, InterruptedException {
-    Duration before = node.cpuTime();
+    NodeCpu.Times before = node.now();
     long begun = System.nanoTime();
     for (int second = 0; second < seconds; second++) {
       for (var poll : polls.entrySet()) {
-        for (String name : second % poll.getKey() == 0 ? poll.getValue() : List.<String>of()) {
-          ask(page, name);
+        if (second % poll.getValue() == 0) {
+          ask(page, poll.getKey());
         }
       }
       TimeUnit.NANOSECONDS.sleep(begun + TimeUnit.SECONDS.toNanos(second + 1L) - System.nanoTime());
     }
-    return 100.0 * node.cpuTime().minus(before).toNanos() / (System.nanoTime() - begun);
+    return 100.0
+        * TimeUnit.MILLISECONDS.toNanos(node.now().since(before).total())
+        / (System.nanoTime() - begun);
   }
 
   private void ask(Page page, String name) throws IOException, InterruptedException {

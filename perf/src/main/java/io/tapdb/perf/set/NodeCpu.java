@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.acceptance.overload;
+package io.tapdb.perf.set;
 
-import io.tapdb.perf.set.SetShape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
  * The CPU time of a node process, as Linux reports it, without that of its compilers. Unlike the
  * time on a clock, it does not grow while other processes have the machine.
  */
-final class NodeCpu {
+public final class NodeCpu {
   private static final Pattern COMPILER = Pattern.compile("C[12] CompilerThre");
   private static final Pattern COLLECTOR = Pattern.compile("VM Thread|GC Thread|G1 ");
   private static final int MILLIS_PER_TICK = 10;
@@ -23,18 +22,18 @@ final class NodeCpu {
   private static final int USER_TIME_FIELD = 11;
 
   /** Milliseconds of the garbage collector, and of the node's own threads. */
-  record Times(long working, long collecting) {
-    static final Times NONE = new Times(0, 0);
+  public record Times(long working, long collecting) {
+    public static final Times NONE = new Times(0, 0);
 
-    Times since(Times before) {
+    public Times since(Times before) {
       return new Times(working - before.working, collecting - before.collecting);
     }
 
-    Times max(Times other) {
+    public Times max(Times other) {
       return total() >= other.total() ? this : other;
     }
 
-    long total() {
+    public long total() {
       return working + collecting;
     }
   }
@@ -43,14 +42,14 @@ final class NodeCpu {
   private final List<Path> compilers;
   private final List<Path> collectors;
 
-  NodeCpu(long pid) throws IOException {
+  public NodeCpu(long pid) throws IOException {
     process = Path.of("/proc", Long.toString(pid));
     compilers = threads(COMPILER);
     collectors = threads(COLLECTOR);
   }
 
   /** Makes the JVM start its own threads at once and keep them, as measuring needs it. */
-  static SetShape withSteadyThreads(SetShape shape) {
+  public static SetShape withSteadyThreads(SetShape shape) {
     return shape
         .withJvmFlag("-XX:-UseDynamicNumberOfCompilerThreads")
         .withJvmFlag("-XX:-UseDynamicNumberOfGCThreads");
@@ -70,7 +69,7 @@ final class NodeCpu {
     }
   }
 
-  Times now() {
+  public Times now() {
     long collecting = collectors.stream().mapToLong(NodeCpu::millis).sum();
     long compiling = compilers.stream().mapToLong(NodeCpu::millis).sum();
     return new Times(millis(process) - compiling - collecting, collecting);
