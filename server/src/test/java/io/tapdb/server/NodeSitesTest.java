@@ -7,12 +7,15 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.http.HttpListener;
 import io.tapdb.server.http.RawHttp;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,9 +75,31 @@ final class NodeSitesTest {
     }
     assertThat(get("/api/cluster").code()).isEqualTo(76);
     assertThat(get("/api/events?after=x").status()).isEqualTo(400);
-    for (String absent : List.of("/api/shutdown", "/ConsoleApi.class", "/../a.js", "/a.js")) {
+    for (String absent :
+        List.of("/api/shutdown", "/ConsoleApi.class", "/../a.js", "/a.js", "/lib/a.js")) {
       assertThat(get(absent).status()).as(absent).isEqualTo(404);
     }
+  }
+
+  @Test
+  void filesAreCompressedAndSentOnlyOnce() throws IOException {
+    RawHttp page = get("/");
+    assertThat(page.head()).contains("text/html", "Content-Security-Policy: default-src 'none'");
+    byte[] packed =
+        get("/", "Accept-Encoding: br, gzip").body().getBytes(StandardCharsets.ISO_8859_1);
+    assertThat(new GZIPInputStream(new ByteArrayInputStream(packed)))
+        .hasBinaryContent(page.body().getBytes(StandardCharsets.ISO_8859_1));
+    RawHttp again = get("/", page.head().replaceFirst("(?s).*ETag(: \\S+).*", "If-None-Match$1"));
+    assertThat(again.status()).isEqualTo(304);
+    assertThat(again.body()).isEmpty();
+  }
+
+  @Test
+  void anotherSiteMayOnlyLinkToThePage() throws IOException {
+    String other = "Sec-Fetch-Site: cross-site";
+    assertThat(get("/", other, "Sec-Fetch-Dest: document").status()).isEqualTo(200);
+    assertThat(get("/", other, "Sec-Fetch-Dest: iframe").status()).isEqualTo(403);
+    assertThat(get("/api/status", other, "Sec-Fetch-Dest: document").status()).isEqualTo(403);
   }
 
   @ParameterizedTest
