@@ -80,22 +80,37 @@ public record PushedDownFind(
   }
 
   /**
-   * Moves a sort by {@code _id} before a projection at the start of the pipeline, since the {@code
-   * _id} index provides that order. Other sorts may have to hold their rows in memory, where
-   * projected rows are smaller.
+   * Moves a sort by {@code _id} before the projections at the start of the pipeline, since the
+   * {@code _id} index provides that order. Other sorts may have to hold their rows in memory, where
+   * projected rows are smaller; so may this one after a filter that can choose another index.
    */
   private static List<Stage> sortedById(List<Stage> stages) {
-    if (stages.size() < 2
-        || !(stages.get(0) instanceof ProjectionStage projecting)
-        || !(stages.get(1) instanceof Sort sort)
-        || sort.pattern().parts().size() != 1
-        || !sort.pattern().parts().getFirst().path().text().equals("_id")
-        || !projecting.keeps("_id")) {
+    int first = !stages.isEmpty() && stages.getFirst() instanceof Match ? 1 : 0;
+    int at = first;
+    while (at < stages.size()
+        && stages.get(at) instanceof ProjectionStage projecting
+        && projecting.keeps("_id")) {
+      at++;
+    }
+    if (at == first
+        || at == stages.size()
+        || !sortsById(stages.get(at))
+        || (stages.getFirst() instanceof Match match && !readsOnlyId(match))) {
       return stages;
     }
     List<Stage> moved = new ArrayList<>(stages);
-    moved.set(0, sort);
-    moved.set(1, projecting);
+    moved.add(first, moved.remove(at));
     return moved;
+  }
+
+  private static boolean readsOnlyId(Match match) {
+    Dependencies read = Filters.dependencies(match.filter());
+    return !read.isWhole() && read.paths().stream().allMatch("_id"::equals);
+  }
+
+  private static boolean sortsById(Stage stage) {
+    return stage instanceof Sort sort
+        && sort.pattern().parts().size() == 1
+        && sort.pattern().parts().getFirst().path().text().equals("_id");
   }
 }

@@ -82,6 +82,10 @@ class PipelineTest {
             """
             {$project: {_id: 1}}, {$sort: {_id: 1}}, {$skip: 5}, {$limit: 1} | {_id: 1}
             {$addFields: {b: 1}}, {$sort: {_id: -1}} | {_id: -1}
+            {$unset: "b"}, {$project: {a: 1}}, {$sort: {_id: 1}} | {_id: 1}
+            {$match: {_id: {$gte: 5}}}, {$project: {a: 1}}, {$sort: {_id: 1}} | {_id: 1}
+            {$match: {a: 5}}, {$project: {a: 1}}, {$sort: {_id: 1}} | null
+            {$set: {_id: "$b"}}, {$project: {a: 1}}, {$sort: {_id: 1}} | null
             {$project: {_id: "$a"}}, {$sort: {_id: 1}} | null
             {$project: {_id: 0}}, {$sort: {_id: 1}} | null
             {$project: {a: 1}}, {$sort: {a: 1}} | null

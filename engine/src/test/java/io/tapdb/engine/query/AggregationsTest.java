@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AggregationsTest {
   private final TestEngine engine = new TestEngine();
@@ -74,6 +76,28 @@ class AggregationsTest {
     assertThat(cursor.get("executionStats").doc().get("totalDocsExamined").int32()).isZero();
     assertThat(cursor.get("executionStats").doc().get("nReturned").int32()).isEqualTo(20);
     assertThat(stages.get("1").doc().get("nReturned").int32()).isEqualTo(2);
+  }
+
+  /** As the paginating partitioners of Spark ask for the end of a partition. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {$project: {_id: 1}}, {$sort: {_id: 1}}, {$skip: 50}, {$limit: 1} | {"_id": 50}
+          {$sort: {_id: 1}}, {$skip: 50}, {$limit: 1}, {$project: {_id: 1}} | {"_id": 50}
+          {$match: {_id: {$gte: 50}}}, {$project: {_id: 1}}, {$sort: {_id: 1}}, {$skip: 50}, {$limit: 1} | {"_id": 100}
+          {$match: {_id: {$gte: 249}}}, {$project: {_id: 1}}, {$sort: {_id: 1}}, {$skip: 50} | {"_id": 299}
+          {$unset: "b"}, {$project: {_id: 1}}, {$sort: {_id: -1}}, {$skip: 50}, {$limit: 1} | {"_id": 249}
+          {$match: {a: {$gte: 5}}}, {$project: {a: 1, _id: 0}}, {$sort: {a: 1}}, {$skip: 50}, {$limit: 1} | {"a": 10}
+          """)
+  void aPageReadsOnlyItsKeys(String stages, String last) {
+    assertThat(run("[" + stages + "]")).containsExactly(last);
+    Doc explained = explain("[" + stages + "]").get("stages").doc();
+    assertThat(explained.toString()).doesNotContain("SORT", "$sort");
+    Doc work = explained.get("0").doc().get("$cursor").doc().get("executionStats").doc();
+    assertThat(work.get("totalKeysExamined").int32()).isEqualTo(51);
+    assertThat(work.get("totalDocsExamined").int32()).isZero();
   }
 
   @Test
