@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.DocWriter;
 import java.time.InstantSource;
@@ -16,6 +17,8 @@ public abstract class Stage implements AutoCloseable {
   protected final StageStats stats = new StageStats();
   private InstantSource clock;
   private QueryMemory.Part memory;
+  private long reportedKeys;
+  private long reportedDocuments;
 
   public Stage(PlanNode node, List<Stage> inputs) {
     this.node = node;
@@ -107,6 +110,15 @@ public abstract class Stage implements AutoCloseable {
       sum += input.docsExamined();
     }
     return sum;
+  }
+
+  /** Tells an operation what this stage and those below it have examined since the last call. */
+  public final void reportTo(Operation operation) {
+    long keys = keysExamined();
+    long documents = docsExamined();
+    operation.examined(keys - reportedKeys, documents - reportedDocuments);
+    reportedKeys = keys;
+    reportedDocuments = documents;
   }
 
   /** Writes the stage with its statistics, as shown in {@code executionStages}. */

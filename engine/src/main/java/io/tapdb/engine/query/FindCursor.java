@@ -20,8 +20,6 @@ final class FindCursor implements QueryCursor {
   private final Row row = new Row();
   private final BatchFiller batches = new BatchFiller(this::next);
   private boolean exhausted;
-  private long reportedKeys;
-  private long reportedDocuments;
 
   FindCursor(
       ParsedQuery query, Reader reader, QueryPlan plan, Stage stage, CurrentOperation passed) {
@@ -41,17 +39,9 @@ final class FindCursor implements QueryCursor {
     if (count == batch.documents() && bounded && !isTailable()) {
       batches.lookAhead();
     }
-    tell(operation);
-    return count;
-  }
-
-  private void tell(Operation operation) {
-    long keys = stage.keysExamined();
-    long documents = stage.docsExamined();
     operation.plan(plan);
-    operation.examined(keys - reportedKeys, documents - reportedDocuments);
-    reportedKeys = keys;
-    reportedDocuments = documents;
+    stage.reportTo(operation);
+    return count;
   }
 
   private Doc next() {

@@ -30,7 +30,11 @@ final class PipelineCursor implements QueryCursor {
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
     sources.operation(operation);
-    return batches.fill(array, batch, operation);
+    try {
+      return batches.fill(array, batch, operation);
+    } finally {
+      sources.reportExamined();
+    }
   }
 
   private Doc next() {

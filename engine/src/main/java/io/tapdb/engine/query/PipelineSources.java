@@ -48,6 +48,9 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   private JoinStatistics statistics;
   private long randomReads;
 
+  /** The plan for the pipeline's own collection; null if it reads none. */
+  private QueryPlan ownPlan;
+
   /**
    * Creates the sources.
    *
@@ -103,6 +106,14 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   /** Sets the operation for which the next rows are read. */
   void operation(Operation next) {
     operation.pass(next);
+    if (ownPlan != null) {
+      next.plan(ownPlan);
+    }
+  }
+
+  /** Tells the operation what the open plans have examined; the others did when they ended. */
+  void reportExamined() {
+    open.forEach(rows -> rows.stage().reportTo(operation));
   }
 
   @Override
@@ -153,6 +164,12 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       reader.operation(operation);
       long hashed = tables.scanned();
       QueryPlan plan = queries.plans().toRun(query, reader, joins);
+      if (joins == null) {
+        ownPlan = plan;
+        operation.plan(plan);
+      } else {
+        operation.examined(0, tables.scanned() - hashed);
+      }
       if (statistics != null) {
         statistics.planned(plan.root());
         statistics.hashed(tables.scanned() - hashed);
@@ -180,6 +197,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
           if (counting != null) {
             counting.ran(rows.stage());
           }
+          rows.stage().reportTo(operation);
           rows.close();
         }
       }

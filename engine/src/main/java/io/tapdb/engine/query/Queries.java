@@ -210,7 +210,7 @@ public final class Queries {
 
   private static void reportProgress(Operation operation, QueryPlan plan, Stage stage) {
     operation.plan(plan);
-    operation.examined(stage.keysExamined(), stage.docsExamined());
+    stage.reportTo(operation);
   }
 
   private static long window(FindRequest request, long all) {

@@ -9,6 +9,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.TestEngine;
@@ -98,6 +99,49 @@ class AggregationsTest {
     Doc work = explained.get("0").doc().get("$cursor").doc().get("executionStats").doc();
     assertThat(work.get("totalKeysExamined").int32()).isEqualTo(51);
     assertThat(work.get("totalDocsExamined").int32()).isZero();
+  }
+
+  /** What one request is told for the log and the profiler. */
+  private static final class Figures implements Operation {
+    private Object plan;
+    private long keys;
+    private long documents;
+
+    @Override
+    public void checkForInterrupt() {}
+
+    @Override
+    public void plan(Object chosen) {
+      plan = chosen;
+    }
+
+    @Override
+    public void examined(long moreKeys, long moreDocuments) {
+      keys += moreKeys;
+      documents += moreDocuments;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {$match: {_id: {$gte: 294}}} | IXSCAN {"_id": 1} 4 4, IXSCAN {"_id": 1} 2 2
+          {$group: {_id: {$mod: ["$a", 5]}}} | COLLSCAN 0 300, COLLSCAN 0 0
+          {$lookup: {from: "%s", localField: "a", foreignField: "_id", as: "j"}}, {$count: "n"} | COLLSCAN 300 600
+          """)
+  void eachBatchReportsThePlanAndItsOwnWork(String stages, String expected) {
+    List<String> batches = new ArrayList<>();
+    try (QueryCursor cursor = begin("[" + stages.formatted(TestEngine.COLL.collection()) + "]")) {
+      while (!cursor.isExhausted()) {
+        Figures told = new Figures();
+        cursor.fill(DocWriter.array(), new QueryCursor.Batch(4, 1 << 20), told);
+        cursor.detach();
+        batches.add(told.plan + " " + told.keys + " " + told.documents);
+      }
+    }
+    assertThat(String.join(", ", batches)).isEqualTo(expected);
   }
 
   @Test
