@@ -114,7 +114,7 @@
     <!-- the modules that decide say false here -->
     <may.touch.the.machine>true</may.touch.the.machine>
 
-    <excluded.test.groups>full,soak</excluded.test.groups>
+    <excluded.test.groups>full,soak,clients</excluded.test.groups>
     <test.groups/>
   </properties>
 
@@ -657,6 +657,7 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>examples/spark/src/*/java/**/*.java</include>
               </includes>
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
@@ -832,6 +833,15 @@
       <properties>
         <excluded.test.groups>soak</excluded.test.groups>
         <test.groups>full</test.groups>
+      </properties>
+    </profile>
+
+    <!-- mvn verify -Pclients: the examples for Spark and Kafka, and other clients that have to be downloaded (see dist). -->
+    <profile>
+      <id>clients</id>
+      <properties>
+        <excluded.test.groups/>
+        <test.groups>clients</test.groups>
       </properties>
     </profile>
 
