@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,8 +32,12 @@ final class HostProgram {
 
   public static void main(String[] arguments) throws Exception {
     List<Object> settings = settings();
-    Set<Thread> threads = Thread.getAllStackTraces().keySet();
+    Set<Thread> threads = new HashSet<>(Thread.getAllStackTraces().keySet());
     useEveryLibrary();
+    // a library's cleaner is started once, and lives as long as its classes
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("Cleaner-"))
+        .forEach(threads::add);
     int starts = Integer.parseInt(arguments[0]);
     IntStream.range(0, starts / 5).forEach(HostProgram::startAndKill);
     long files = openFiles();

@@ -97,6 +97,12 @@ final class PeerThreads implements AutoCloseable {
   public void close() {
     listeners.shutdown();
     waiting.shutdownNow();
+    try {
+      // gRPC may be running the end of a channel on these threads, which needs the loop
+      listeners.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
   }
 }
