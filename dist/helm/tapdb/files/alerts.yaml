@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Alert rules for one set that Prometheus scrapes as the job "tapdb". The chart puts in its own job and namespace.
+groups:
+  - name: tapdb
+    rules:
+      - alert: TapDBNoPrimary
+        expr: >-
+          (count by (namespace, job) (up{job="tapdb"}) or absent(up{job="tapdb"}))
+          unless on (namespace, job) tapdb_repl_state{job="tapdb"} == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No member of {{ $labels.job }} reports that it is primary.
+          description: Without a primary, writes fail. replSetHealth on any member says why there is none.
+      - alert: TapDBMemberDown
+        expr: max by (namespace, job) (tapdb_repl_members_down{job="tapdb"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A member of {{ $labels.job }} cannot reach {{ $value }} of the others.
+          description: replSetHealth names them. Look at their processes, machines and network.
+      - alert: TapDBScrapeFails
+        expr: up{job="tapdb"} == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} gives no metrics."
+          description: It is down, refuses the login, or has not copied the users yet. Its other alerts cannot fire.
+      - alert: TapDBMemberNotServing
+        expr: tapdb_repl_state{job="tapdb"} >= 0 != 1 != 2 != 7
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is neither primary nor secondary."
+          description: replSetHealth on that member says why. One that is too stale needs an empty volume.
+      - alert: TapDBMemberLags
+        expr: max by (namespace, job) (tapdb_repl_lag_seconds{job="tapdb"}) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A secondary of {{ $labels.job }} is {{ $value | humanizeDuration }} behind.
+          description: replSetHealth on the primary names it. Look at its disk and CPU.
+      - alert: TapDBWritesThrottled
+        expr: tapdb_flowcontrol_limit{job="tapdb"} < 1e9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Flow control limits the writes of {{ $labels.instance }}.
+          description: A majority cannot keep up with the primary. Write less, or give the members more resources.
+      - alert: TapDBRollback
+        # most rollbacks follow a start, before the first scrape
+        expr: >-
+          increase(tapdb_repl_rollbacks_total{job="tapdb"}[1h]) > 0
+          or (tapdb_repl_rollbacks_total{job="tapdb"} > 0 and process_uptime_seconds{job="tapdb"} < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has rolled back writes that no majority had."
+          description: tapdb rollback lists them and puts them back.
+      - alert: TapDBDiskNearlyFull
+        expr: tapdb_disk_used_bytes{job="tapdb"} / tapdb_disk_total_bytes{job="tapdb"} > 0.85
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The disk of {{ $labels.instance }} is {{ $value | humanizePercentage }} full.
+          description: Enlarge it. On a full disk all writes fail, deletes too.
+      - alert: TapDBHeapNearlyFull
+        expr: increase(tapdb_backstop_shortages_total{job="tapdb"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has refused requests because its heap was nearly full."
+          description: Log line 7310711 names what it ended. If that recurs, give it more memory.
+      - alert: TapDBCertificateExpires
+        expr: tapdb_certificate_days_left{job="tapdb"} < 14
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A certificate of {{ $labels.instance }} expires in {{ $value }} days.
+          description: Replace it. The node reads the new one without a restart.
+      - alert: TapDBLinkStopped
+        expr: max by (namespace, job, origin, target) (tapdb_link_state{job="tapdb"}) == 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The link from {{ $labels.origin }} to {{ $labels.target }} has stopped.
+          description: replSetHealth has its error. Remove the cause, then run startReplication.
+      - alert: TapDBBackupMissing
+        expr: >-
+          count by (namespace, job) (tapdb_backup_age_seconds{job="tapdb"})
+          unless on (namespace, job) tapdb_backup_age_seconds{job="tapdb"} < 26 * 3600
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has no recent backup."
+          description: Read the output of the last run of tapdb backup.
