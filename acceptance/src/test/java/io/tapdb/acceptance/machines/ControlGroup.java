@@ -13,10 +13,10 @@ import java.util.List;
  * @param prefix runs a command in the group; empty if there is none
  * @param directory what has to be removed afterwards, or null
  */
-record ControlGroup(List<String> prefix, Path directory) implements AutoCloseable {
+public record ControlGroup(List<String> prefix, Path directory) implements AutoCloseable {
   private static final String CONTROLLER = ":memory:";
 
-  static ControlGroup of(int megabytes) throws IOException, InterruptedException {
+  public static ControlGroup of(int megabytes) throws IOException, InterruptedException {
     ControlGroup group = belowOwn(megabytes);
     group = group == null ? ofSystemd(megabytes) : group;
     System.out.println(group == null ? "No control group can be made here" : "In a control group");
@@ -30,6 +30,8 @@ record ControlGroup(List<String> prefix, Path directory) implements AutoCloseabl
       Path own = Path.of("/sys/fs/cgroup/memory", line.substring(line.lastIndexOf(':') + 1));
       if (at >= 0 && Files.isWritable(own)) {
         Path group = Files.createTempDirectory(own, "tapdb");
+        // a process of another user reads its limit too
+        Files.setAttribute(group, "unix:mode", 0755);
         Files.writeString(group.resolve("memory.limit_in_bytes"), megabytes + "M");
         String enter = "echo $$ >\"$0/cgroup.procs\" && exec \"$@\"";
         return new ControlGroup(List.of("sh", "-c", enter, group.toString()), group);

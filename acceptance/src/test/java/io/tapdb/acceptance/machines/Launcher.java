@@ -44,7 +44,7 @@ public final class Launcher {
   }
 
   /** The class path may be relative to the directory of this test. */
-  private static String absolute(String classPath) {
+  public static String absolute(String classPath) {
     StringBuilder all = new StringBuilder();
     for (String each : classPath.split(":")) {
       all.append(all.isEmpty() ? "" : ":").append(Path.of(each).toAbsolutePath());

@@ -16,18 +16,20 @@ import java.util.concurrent.TimeUnit;
  * All of them are inside one further namespace, which ends with a process of this test, so that
  * nothing outside is touched or left behind.
  */
-final class Machines implements AutoCloseable {
+public final class Machines implements AutoCloseable {
   private static final String NETWORK = "10.0.0.";
   private static final int FIRST = 11;
   private static final String READY = "ready";
 
   private final Path directory;
   private final Process holder;
+  private final boolean withUsers;
   private final List<Process> running = new ArrayList<>();
 
-  private Machines(Path directory, Process holder) {
+  private Machines(Path directory, Process holder, boolean withUsers) {
     this.directory = directory;
     this.holder = holder;
+    this.withUsers = withUsers;
   }
 
   /**
@@ -36,17 +38,28 @@ final class Machines implements AutoCloseable {
    * @return empty if this user may not create network namespaces
    */
   static Optional<Machines> start(int count, Path directory) throws IOException {
-    String build = script(FIRST, FIRST + count - 1);
+    return build(count, directory, false);
+  }
+
+  /** The same with this system's users, so that a command can change its user. That needs root. */
+  public static Optional<Machines> startWithUsers(int count, Path directory) throws IOException {
+    return build(count, directory, true);
+  }
+
+  private static Optional<Machines> build(int count, Path directory, boolean withUsers)
+      throws IOException {
+    List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount"));
+    if (!withUsers) {
+      command.add("--map-root-user");
+    }
+    command.addAll(List.of("sh", "-c", script(FIRST, FIRST + count - 1)));
     Process holder;
     try {
-      holder =
-          new ProcessBuilder("unshare", "--map-root-user", "--net", "--mount", "sh", "-c", build)
-              .redirectErrorStream(true)
-              .start();
+      holder = new ProcessBuilder(command).redirectErrorStream(true).start();
     } catch (IOException noSuchTool) {
       return Optional.empty();
     }
-    Machines machines = new Machines(directory, holder);
+    Machines machines = new Machines(directory, holder, withUsers);
     BufferedReader said = holder.inputReader(StandardCharsets.UTF_8);
     if (!READY.equals(said.readLine())) {
       machines.close();
@@ -83,20 +96,20 @@ final class Machines implements AutoCloseable {
     if (!Files.exists(launcher)) {
       Launcher.write(launcher);
     }
-    String number = address.substring(NETWORK.length());
-    return new ProcessBuilder(
-            "nsenter",
-            "--target=" + holder.pid(),
-            "--user",
-            "--net",
-            "--mount",
-            "--preserve-credentials",
-            "nsenter",
-            "--net=/run/netns/m" + number,
-            "sh",
-            "-c",
-            "cd '" + home + "' && exec " + line)
-        .redirectErrorStream(true);
+    List<String> command = enter(address);
+    command.addAll(List.of("sh", "-c", "cd '" + home + "' && exec " + line));
+    return new ProcessBuilder(command).redirectErrorStream(true);
+  }
+
+  /** The beginning of a command that runs on the machine with that address. */
+  public List<String> enter(String address) {
+    List<String> words =
+        new ArrayList<>(List.of("nsenter", "--target=" + holder.pid(), "--net", "--mount"));
+    if (!withUsers) {
+      words.addAll(List.of("--user", "--preserve-credentials"));
+    }
+    words.addAll(List.of("nsenter", "--net=/run/netns/m" + address.substring(NETWORK.length())));
+    return words;
   }
 
   /** Runs a command to its end, and returns its output, which begins with the exit code. */

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** The packages of this build, with the archive unpacked in a directory whose name has a blank. */
-final class Packages implements AutoCloseable {
+public final class Packages implements AutoCloseable {
   private final Path directory;
 
   /** The exit code of a process, and all that it has printed. */
-  record Run(int code, String output) {
-    static Run of(ProcessBuilder builder) throws IOException, InterruptedException {
+  public record Run(int code, String output) {
+    public static Run of(ProcessBuilder builder) throws IOException, InterruptedException {
       Process process = builder.redirectErrorStream(true).start();
       process.getOutputStream().close();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -27,14 +27,14 @@ final class Packages implements AutoCloseable {
     }
 
     /** The output, if the process has succeeded. */
-    String succeeded() {
+    public String succeeded() {
       assertThat(code).as(output).isZero();
       return output;
     }
   }
 
   /** Makes the packages once for all tests that have them as a parameter. */
-  static final class Shared implements ParameterResolver {
+  public static final class Shared implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
       return parameter.getParameter().getType() == Packages.class;
@@ -79,7 +79,7 @@ final class Packages implements AutoCloseable {
   }
 
   /** The content of the archive. */
-  Path unpacked() {
+  public Path unpacked() {
     return directory.resolve("my programs");
   }
 

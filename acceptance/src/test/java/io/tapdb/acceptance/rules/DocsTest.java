@@ -89,6 +89,7 @@ class DocsTest {
         .filter(Source::isJava)
         .forEach(source -> others.addAll(Docs.found(source, IMPORT)));
     others.addAll(Docs.found(source(ERROR_CODES), "\"([A-Z]\\w*)\""));
+    others.addAll(Docs.found(source("dist/helm/tapdb/files/alerts.yaml"), "alert: (\\w+)"));
     others.removeAll(types.keySet());
   }
 

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.acceptance.packages.Packages;
+import io.tapdb.testkit.TestCa;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: no alert fires for a healthy set, and each fires when its fault happens to real members.
+ */
+@Tag("soak")
+@ExtendWith(Packages.Shared.class)
+class AlertsTest {
+  private static final String ANY = ".+";
+
+  @TempDir Path directory;
+  private TestCa authority;
+  private Release release;
+  private Client client;
+  private Alerts alerts;
+
+  @Test
+  void eachAlertFiresInItsFault(Packages packages) throws Exception {
+    authority = TestCa.create(directory, "authority");
+    try (Release installed = new Release(packages, directory)) {
+      release = installed;
+      install();
+      try (Client connected =
+          new Client(release, release.volumes.get("own/ca.crt"), Duration.ZERO)) {
+        client = connected;
+        alerts = new Alerts(release);
+        alerts.await("TapDBBackupMissing");
+        release.runCronJob();
+        alerts.awaitEnd(ANY);
+        faultsOfOneMember();
+        slowSecondaries();
+        stoppedLink();
+        oldBackup();
+        lostMembers();
+        assertThat(alerts.neverFired()).isEmpty();
+      }
+    }
+  }
+
+  private void install() throws Exception {
+    release.set(
+        "settleSeconds=0,tls.existingSecret=own,extraArgs[1]=--setParameter=enableTestCommands=true");
+    release.volumes.put("own/ca.crt", Files.readString(authority.file()));
+    issueCertificate(365);
+    // the machine's own disk may be nearly full
+    for (int ordinal = 0; ordinal < 3; ordinal++) {
+      run("mount", "-t", "tmpfs", "-o", "size=2g,gid=999,mode=2775", "none", volume(ordinal));
+    }
+    release.scale();
+    release.awaitReady();
+    release.runJob("setup");
+  }
+
+  private void faultsOfOneMember() throws Exception {
+    issueCertificate(3);
+    alerts.await("TapDBCertificateExpires");
+    issueCertificate(365);
+    alerts.awaitEnd(ANY);
+
+    run("fallocate", "--length=1700M", volume(0) + "/filler");
+    alerts.await("TapDBDiskNearlyFull");
+    run("rm", volume(0) + "/filler");
+    alerts.awaitEnd(ANY);
+
+    Pod secondary = secondaries().getFirst();
+    client.admin(secondary, "{replSetMaintenance: true}");
+    alerts.await("TapDBMemberNotServing");
+    client.admin(secondary, "{replSetMaintenance: false}");
+    alerts.awaitEnd(ANY);
+
+    client.admin(
+        secondary,
+        "{configureFailPoint: 'leakMemory', mode: {times: 1}, data: {failCommands: ['dbStats']}}");
+    assertThatThrownBy(() -> client.admin(secondary, "{dbStats: 1}")).hasMessageContaining("heap");
+    alerts.await("TapDBHeapNearlyFull");
+    alerts.awaitEnd(ANY);
+  }
+
+  private void slowSecondaries() throws Exception {
+    String throttle =
+        "{configureFailPoint: 'throttleOplogApplication', data: {opsPerSecond: 2}, mode: ";
+    for (Pod each : secondaries()) {
+      client.admin(each, throttle + "'alwaysOn'}");
+    }
+    for (int i = 0; i < 300; i++) {
+      client.ask("set shop {insert: 'orders', documents: [{}], writeConcern: {w: 1}}");
+    }
+    alerts.await("TapDBWritesThrottled");
+    alerts.await("TapDBMemberLags");
+    for (Pod each : secondaries()) {
+      client.admin(each, throttle + "'off'}");
+    }
+    alerts.awaitEnd(ANY);
+  }
+
+  private void stoppedLink() throws Exception {
+    client.ask("set shop {create: 'copy', mirror: 'shop.orders', validator: {total: {$gt: 0}}}");
+    alerts.await("TapDBLinkStopped");
+    client.ask("set shop {drop: 'copy'}");
+    alerts.awaitEnd(ANY);
+  }
+
+  private void oldBackup() throws Exception {
+    for (Pod each : release.members) {
+      client.admin(
+          each, "{setParameter: 1, clockOffsetMillis: " + Duration.ofHours(27).toMillis() + "}");
+    }
+    alerts.await("TapDBBackupMissing");
+  }
+
+  /** The primary takes a last write alone, and the others go on without it. */
+  private void lostMembers() throws Exception {
+    Pod primary = client.primary();
+    List<Pod> others = secondaries();
+    others.getFirst().kill();
+    alerts.await("TapDBMemberDown");
+    alerts.await("TapDBScrapeFails");
+    alerts.awaitEnd("TapDBNoPrimary|TapDBRollback");
+
+    others.getLast().kill();
+    client.ask("set shop {insert: 'orders', documents: [{}], writeConcern: {w: 1, j: true}}");
+    alerts.await("TapDBNoPrimary");
+
+    primary.kill();
+    Pod last = primary;
+    for (Pod each : others) {
+      last = release.recreate(release.members.indexOf(each), Duration.ZERO);
+    }
+    last.await("readinessProbe");
+    alerts.awaitEnd("TapDBNoPrimary|TapDBRollback");
+    release.recreate(release.members.indexOf(primary), Duration.ZERO);
+    alerts.await("TapDBRollback");
+
+    release.members.clear();
+    alerts.await("TapDBNoPrimary");
+  }
+
+  private List<Pod> secondaries() throws IOException {
+    List<Pod> others = new ArrayList<>(release.members);
+    others.remove(client.primary());
+    return others;
+  }
+
+  private void issueCertificate(int days) throws IOException {
+    TestCa.Issued issued =
+        authority
+            .request("CN=db")
+            .hosts("*.db-tapdb.shop.svc.cluster.local")
+            .expiresIn(Duration.ofDays(days))
+            .issue("member");
+    release.volumes.put("own/tls-combined.pem", Files.readString(issued.file()));
+  }
+
+  private String volume(int ordinal) throws IOException {
+    return release.volumes.claim("data-db-tapdb-" + ordinal, 999).toString();
+  }
+
+  private void run(String... words) throws IOException, InterruptedException {
+    release.network.run(Network.CLIENT, words).succeeded();
+  }
+}

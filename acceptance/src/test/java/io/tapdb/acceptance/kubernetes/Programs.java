@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.kubernetes;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tapdb.acceptance.packages.Packages.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The programs that {@code .ci/kubernetes} installs. They never see the user's own clusters. */
+record Programs(Path home) {
+  static final Path PROJECT = Path.of(System.getProperty("tapdb.root"));
+  static final Path CHART = PROJECT.resolve("dist/helm/tapdb");
+
+  Path kubeconfig() {
+    return home.resolve("kubeconfig");
+  }
+
+  /**
+   * Prepares a line of words without blanks, and further ones. Skips the test without the program.
+   */
+  ProcessBuilder command(String line, String... more) {
+    List<String> words = new ArrayList<>(List.of(line.strip().split("\\s+")));
+    Path program = PROJECT.resolve("target/kubernetes/bin").resolve(words.getFirst());
+    assumeTrue(Files.isExecutable(program), program + " is missing; see .ci/kubernetes");
+    words.set(0, program.toString());
+    words.addAll(List.of(more));
+    ProcessBuilder builder = new ProcessBuilder(words).directory(home.toFile());
+    builder.environment().clear();
+    builder.environment().put("HOME", home.toString());
+    builder.environment().put("KUBECONFIG", kubeconfig().toString());
+    return builder;
+  }
+
+  Run run(String line, String... more) throws IOException, InterruptedException {
+    return Run.of(command(line, more));
+  }
+
+  /** Runs a command of Helm on the chart, with values as for {@code --set}. */
+  Run helm(String command, String values) throws IOException, InterruptedException {
+    return run(
+        "helm " + command + " --namespace=shop --set=image.repository=tapdb," + values,
+        CHART.toString());
+  }
+
+  /** The objects of the release {@code db}. */
+  Manifest render(String values) throws IOException, InterruptedException {
+    return Manifest.parse(helm("template db", values).succeeded());
+  }
+}
