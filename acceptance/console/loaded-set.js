@@ -40,6 +40,7 @@ export class LoadedSet {
     this.admin = this.client.db("admin");
     this.shop = this.client.db("shop");
     await this.admin.command({ createUser: "nobody", pwd: PASSWORD, roles: [] });
+    await this.admin.command({ createUser: "monitor", pwd: PASSWORD, roles: ["clusterMonitor"] });
     await this.#link();
     void this.#load();
     await Promise.all([
@@ -126,7 +127,7 @@ export class LoadedSet {
 
   async stop() {
     this.#running = false;
-    await this.client?.close();
+    await Promise.allSettled([this.client?.close()]);
     killAll();
   }
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import { runInNewContext } from "node:vm";
-import { UUID } from "mongodb";
+import { Binary, UUID } from "mongodb";
 import { launch, logIn, misplaced, newPage, region, shows, VIEWS, visit } from "./browser.js";
 import { LoadedSet, MARKUP, PASSWORD } from "./loaded-set.js";
 import { eventually } from "./nodes.js";
@@ -26,14 +26,18 @@ async function open(node, user, prepare = () => {}) {
 /** Runs the command that the page shows there, as a shell would. */
 async function paste(where) {
   const db = { adminCommand: (command) => set.admin.command({ ...command }) };
-  await runInNewContext(await where.locator(".command code").first().textContent(), { db, UUID: (id) => new UUID(id) });
+  await runInNewContext(await where.locator(".command code").first().textContent(), {
+    db,
+    UUID: (id) => new UUID(id),
+    BinData: (type, text) => Binary.createFromBase64(text, type),
+  });
 }
 
 before(async () => {
   browser = await launch();
   await set.start([{}, {}, {}]);
   [primary, secondary] = set.members;
-  page = await open(primary, "root");
+  page = await open(primary, "monitor");
 });
 
 afterEach(() => {

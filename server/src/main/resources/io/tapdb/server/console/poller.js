@@ -5,7 +5,7 @@ import { mergeEvents, mergeSamples } from "./model/history.js";
 import { roles } from "./model/members.js";
 
 /** Seconds between the requests that every view needs. A change of roles has all repeated at once. */
-const ALWAYS = { status: 1, health: 5, events: 10, config: 300 };
+const ALWAYS = { status: 1, health: 10, events: 10, config: 300 };
 const PULSE_TIMEOUT_MILLIS = 5000;
 const TIMEOUT_MILLIS = 30_000;
 

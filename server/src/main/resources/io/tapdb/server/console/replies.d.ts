@@ -38,6 +38,7 @@ type Finding = { problem: string; text: string; command?: string };
 type SetEvent = { id: number; time: number; kind: string; member: string; term?: number; text: string; reason: string };
 type BackupRun = { member: string; begun: number; ended: number; asOf: number; bytes: number };
 type JobRun = { begun: number; ended?: number; ok?: number; errmsg?: string };
+type SessionId = { id: string; uid?: string };
 type Transaction = { timeOpenMicros: number; expiryTime: number; operations: number; oplogBytes: number };
 
 interface MemberStatus {
@@ -115,7 +116,7 @@ interface Operation {
   client?: string;
   appName?: string;
   effectiveUsers?: { user: string; db: string }[];
-  lsid?: { id: string };
+  lsid?: SessionId;
   planSummary?: string;
   msg?: string;
   waitingForFlowControl?: boolean;

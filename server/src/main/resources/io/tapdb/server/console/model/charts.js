@@ -11,6 +11,7 @@ import { bytes, compact, duration, UNKNOWN } from "./format.js";
  * @property {string} unit
  * @property {(value: number) => string} format
  * @property {number[]} [steps] the possible distances between the ticks of its axis
+ * @property {boolean} [logarithmic]
  * @property {boolean} [stacked]
  * @property {string} [aside] a series that would dwarf the others, and is only in the legend
  * @property {string} [absent] what it means that there is no value
@@ -31,7 +32,14 @@ const KINDS = [
   { id: "operations", title: "Operations", unit: "per second", format: compact },
   { id: "latency", title: "Latency", unit: "mean", format: duration },
   { id: "lag", title: "Majority lag", unit: "against its target", ...SECONDS },
-  { id: "tickets", title: "Flow control", unit: "tickets per second, waiting writes", format: compact, absent: "none" },
+  {
+    id: "tickets",
+    title: "Flow control",
+    unit: "tickets per second, waiting writes",
+    format: compact,
+    absent: "none",
+    logarithmic: true,
+  },
   { id: "oplog", title: "Oplog window", unit: "how far it reaches back", ...SECONDS },
   { id: "mirroredReads", title: "Mirrored reads", unit: "per second", format: compact },
   { id: "memory", title: "Memory", unit: "by holder, stacked", ...BYTES },

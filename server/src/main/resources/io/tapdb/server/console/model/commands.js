@@ -14,8 +14,12 @@ export function backup(status) {
   return `tapdb backup '${uri.replaceAll("'", "'\\''")}' --dir DIR`;
 }
 
-/** @param {string} session */
-export const killSession = (session) => `db.adminCommand({killSessions: [{id: UUID(${literal(session)})}]})`;
+/** @param {SessionId} session */
+export function killSession({ id, uid }) {
+  // without its owner, the id would mean a session of whoever runs the command
+  const owner = uid ? `, uid: BinData(0, ${literal(JSON.parse(uid).$binary.base64)})` : "";
+  return `db.adminCommand({killSessions: [{id: UUID(${literal(id)})${owner}}]})`;
+}
 
 const REPLACED_ORIGIN = 361;
 

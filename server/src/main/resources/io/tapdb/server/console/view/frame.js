@@ -35,7 +35,7 @@ export function frame(heard, choices, views, shown, hasPassword) {
     h(
       "main",
       {},
-      banner(heard, choices),
+      banner(heard, choices, shown === views[0] ? 3 : 1),
       h(heard.gone ? "div.view.outdated" : "div.view", { "data-key": shown.id }, content),
     ),
   ];
@@ -43,8 +43,8 @@ export function frame(heard, choices, views, shown, hasPassword) {
 
 const brand = () => h("h1", {}, "TapDB");
 
-/** @type {(heard: Heard, choices: Choices) => Child} */
-function banner(heard, choices) {
+/** @type {(heard: Heard, choices: Choices, mostFindings: number) => Child} */
+function banner(heard, choices, mostFindings) {
   const said = verdict(heard);
   /** @param {Finding} finding */
   const item = (finding) =>
@@ -61,7 +61,7 @@ function banner(heard, choices) {
       { "aria-label": "Health" },
       h("div.headline", {}, h("h2", { "aria-live": "polite" }, sign(said.tone), said.headline), note(said.detail)),
       said.findings.length > 0 &&
-        firstOf(choices, "findings", said.findings, 2, (shown) => h("ul", {}, shown.map(item))),
+        firstOf(choices, "findings", said.findings, mostFindings, (shown) => h("ul", {}, shown.map(item))),
     )
   );
 }

@@ -9,7 +9,7 @@ import { h, svg } from "./dom.js";
 /** @typedef {{ lines: { text: string, bold: boolean }[], width: number, height: number }} Label */
 
 const LINE = 16;
-const SMALLEST_SCALE = 0.75;
+const SMALLEST_SCALE = 0.65;
 const LONGEST_FILTER = 60;
 const MOST_LAYOUTS = 2000;
 
@@ -83,7 +83,7 @@ const box = (at) =>
   svg(
     `g.box.${at.place.shape}`,
     {},
-    at.place.shape === "many" && rectangle({ ...at, x: at.x + 4, y: at.y - 4 }, 2),
+    at.place.shape === "many" && rectangle({ ...at, x: at.x + 4, y: at.y + 4 }, 2),
     rectangle(at, at.place.shape === "memory" ? 16 : 2),
     text(at),
   );
@@ -122,12 +122,14 @@ export function picture(links, room) {
   }
   const { width, height, boxes, edges } = best;
   const scale = Math.max(SMALLEST_SCALE, Math.min(1, room / width));
+  const scrolls = width * SMALLEST_SCALE > room;
   const description = links
     .map((link) => `${link.kind} from ${link.from.name} to ${link.to.name}: ${link.state}`)
     .join("; ");
   return h(
     "figure.graph.card",
-    { "data-key": links[0].to.name, ...(width * SMALLEST_SCALE > room && { tabindex: 0 }) },
+    { "data-key": links[0].to.name, ...(scrolls && { tabindex: 0 }) },
+    scrolls && h("figcaption.note", {}, "Scroll sideways for the rest, or search for a name."),
     svg(
       "svg",
       { width: Math.floor(width * scale), viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": description },

@@ -41,7 +41,7 @@ const transactions = (rows, now) =>
       details(
         [h("strong", {}, row.active ? "active" : "idle"), " ", row.lsid?.id],
         row.command,
-        row.lsid && killSession(row.lsid.id),
+        row.lsid && killSession(row.lsid),
       ),
     "Open for": (row) => elapsed(row.transaction.timeOpenMicros / 1000),
     Holds: (row) => joined(plural(row.transaction.operations, "write"), bytes(row.transaction.oplogBytes)),

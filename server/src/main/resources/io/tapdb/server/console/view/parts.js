@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the views are made of.
-import { NO_RIGHT, NOT_ENABLED } from "../model/codes.js";
+import { NO_DATA, NO_RIGHT, NOT_ENABLED } from "../model/codes.js";
 import { count, UNKNOWN } from "../model/format.js";
 import { h, svg } from "./dom.js";
 
@@ -56,6 +56,8 @@ export function given({ data, refusals, gone }, name, show) {
       return empty("You lack the right to see this", refusal.errmsg);
     case NOT_ENABLED:
       return empty("This node is not in a replica set");
+    case NO_DATA:
+      return empty("This member has no data to read", "Open the console of another one.");
     default:
       return empty("This node cannot tell", refusal?.errmsg);
   }

@@ -7,6 +7,10 @@ import { clock } from "../model/format.js";
 /** @import { Chart, Charts } from "../model/charts.js" */
 
 const FONT = getComputedStyle(document.body).fontFamily;
+// two of uPlot's scales; the second is logarithmic, but has a zero
+const LINEAR = 1;
+const ARCSINH = 4;
+const TICK_MILLIS = [15, 30, 60, 120, 300, 600, 900, 1800].map((seconds) => seconds * 1000);
 
 /** @type {Map<Element, Plot>} */
 const plots = new Map();
@@ -21,6 +25,13 @@ const colour = (name) => getComputedStyle(document.body).getPropertyValue(`--${n
  * @param {Chart} chart
  */
 const drawn = (chart) => chart.lines.filter((line) => line.isDrawn).reverse();
+
+/** @param {number} max */
+function powersUpTo(max) {
+  const digits = Math.log10(max);
+  const step = Math.ceil(digits / 4);
+  return [0, ...d3.range(step, digits, step).map((power) => 10 ** power)];
+}
 
 /** @param {Plot} plot */
 function drawMarks(plot) {
@@ -47,11 +58,9 @@ function drawMarks(plot) {
   ctx.restore();
 }
 
-/** @type {(chart: Chart, host: HTMLElement) => Plot} */
-function create(chart, host) {
-  const axis = { font: `11px ${FONT}`, stroke: () => colour("quiet"), ticks: { show: false } };
-  /** @type {Plot.Series[]} */
-  const series = drawn(chart).map((line) => {
+/** @type {(chart: Chart) => Plot.Series[]} */
+const series = (chart) =>
+  drawn(chart).map((line) => {
     const paint = () => colour(`series-${line.colour}`);
     // a value between two gaps makes no line
     /** @type {Plot.Series.Points.Filter} */
@@ -65,20 +74,28 @@ function create(chart, host) {
       points: { show: false, filter: lonely, size: 4, fill: paint },
     };
   });
+
+/** @type {(chart: Chart, host: HTMLElement) => Plot} */
+function create(chart, host) {
+  const axis = { font: `11px ${FONT}`, stroke: () => colour("quiet"), ticks: { show: false } };
   /** @type {Plot.Options} */
   const options = {
     width: host.clientWidth,
     height: host.clientHeight,
-    ms: 1,
+
     padding: [24, 24, 0, 0],
     legend: { show: false },
     cursor: { show: false },
-    scales: { x: { range: () => [shown.from, shown.to] }, y: { range: (_plot, _min, max) => [0, max * 1.1 || 1] } },
+    scales: {
+      x: { time: false, range: () => [shown.from, shown.to] },
+      y: { distr: chart.logarithmic ? ARCSINH : LINEAR, range: (_plot, _min, max) => [0, (max || 1) * 1.15] },
+    },
     axes: [
       {
         ...axis,
         size: 24,
-        space: 70,
+        space: 60,
+        incrs: TICK_MILLIS,
         grid: { show: false },
         values: (_plot, ticks) =>
           ticks.map((time) => clock(time).slice(0, ticks.some((each) => each % 60_000) ? 8 : 5)),
@@ -90,9 +107,10 @@ function create(chart, host) {
         grid: { stroke: () => colour("faint"), width: 1 },
         values: (_plot, ticks) => ticks.map((value) => (value ? chart.format(value) : "0")),
         ...(chart.steps && { incrs: chart.steps }),
+        ...(chart.logarithmic && { splits: (_plot, _axis, _min, max) => powersUpTo(max), filter: (_plot, all) => all }),
       },
     ],
-    series: [{}, ...series],
+    series: [{}, ...series(chart)],
     hooks: { draw: [drawMarks] },
   };
   return new uPlot(options, columns(chart), host);
