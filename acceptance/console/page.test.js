@@ -101,6 +101,10 @@ test("the last hour, read by keyboard", async () => {
   assert.equal(await operations.getAttribute("aria-valuenow"), "0");
   await shows(page, /^at \d\d:/);
   await operations.press("End");
+  await shows(page, /^per second$/);
+  await operations.hover();
+  await shows(page, /^at \d\d:/);
+  await page.mouse.move(0, 0);
 });
 
 test("replication beyond the set", async () => {
