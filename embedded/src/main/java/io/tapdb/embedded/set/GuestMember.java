@@ -148,8 +148,12 @@ final class GuestMember {
     return process != null;
   }
 
-  boolean isPrimary() {
-    return view().filter(view -> view.state() == MemberState.PRIMARY).isPresent();
+  /** Whether it has found itself in a configuration, and is not the primary. */
+  boolean isFollower() {
+    return view()
+        .filter(view -> view.state() != MemberState.PRIMARY)
+        .flatMap(SetView::self)
+        .isPresent();
   }
 
   boolean isWritable() {

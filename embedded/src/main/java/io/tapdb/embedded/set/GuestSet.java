@@ -118,7 +118,7 @@ public final class GuestSet implements EmbeddedTapDb {
   private void settle() {
     await(
         () -> {
-          if (members.size() > 1 && members.stream().noneMatch(GuestMember::isPrimary)) {
+          if (members.size() > 1 && members.stream().allMatch(GuestMember::isFollower)) {
             Collections.max(members, Comparator.comparing(GuestMember::applied))
                 .ask(ADMIN, STEP_UP);
           }
