@@ -106,7 +106,8 @@ class ApiServerTest {
 
   private Run upgrade(String values) throws Exception {
     return programs.helm(
-        "upgrade --install db", values + ",monitoring.enabled=" + (DEFINITIONS != null));
+        "upgrade --install --reuse-values db",
+        values + ",monitoring.enabled=" + (DEFINITIONS != null));
   }
 
   private Run evict(String pod) throws Exception {
