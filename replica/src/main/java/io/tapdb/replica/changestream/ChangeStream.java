@@ -6,7 +6,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.driver.internal.command.Batch;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -7,7 +7,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.driver.internal.command.Batch;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
