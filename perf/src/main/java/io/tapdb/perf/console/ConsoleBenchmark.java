@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures the CPU time of an idle primary with and without the requests of an open page, by turns.
- * The compilers are left out: in a young JVM their time varies by more than the page costs.
+ * The cost is given with and without the compilers, whose time varies much in a young JVM.
  */
 @Command(
     name = "console",
@@ -134,28 +134,35 @@ public final class ConsoleBenchmark implements Callable<Integer> {
   private void measure(NodeCpu node, Page page, Report report)
       throws IOException, InterruptedException {
     var unused = percentOfCore(node, page, polls());
-    double before = percentOfCore(node, page, Map.of());
-    double cost = 0;
+    Cost before = percentOfCore(node, page, Map.of());
+    double all = 0;
+    double own = 0;
     for (int pair = 0; pair < pairs; pair++) {
-      double open = percentOfCore(node, page, polls());
-      double after = percentOfCore(node, page, Map.of());
-      report.line(
-          String.format(
-              Locale.ROOT,
-              "closed %.2f, open %.2f, closed %.2f %% of a core",
-              before,
-              open,
-              after));
+      Cost open = percentOfCore(node, page, polls());
+      Cost after = percentOfCore(node, page, Map.of());
+      report.line("closed " + before + ", open " + open + ", closed " + after);
       // both neighbours count, because a young JVM gets cheaper with each turn
-      cost += (open - (before + after) / 2) / pairs;
+      all += (open.all() - (before.all() + after.all()) / 2) / pairs;
+      own += (open.own() - (before.own() + after.own()) / 2) / pairs;
       before = after;
     }
-    report.fact("percentOfCore", cost);
-    report.targets().below("an open console: CPU time without compilers", 1, cost, " % of a core");
+    report.fact("percentOfCore", all);
+    report.fact("percentOfCoreWithoutCompilers", own);
+    report.targets().below("an open console: CPU time", 1, all, " % of a core");
+    report.targets().below("the same without compilers", 1, own, " % of a core");
   }
 
-  private double percentOfCore(NodeCpu node, Page page, Map<String, Integer> polls)
+  /** Percent of a core: of the whole process, and without its compilers. */
+  private record Cost(double all, double own) {
+    @Override
+    public String toString() {
+      return String.format(Locale.ROOT, "%.2f %% (%.2f)", all, own);
+    }
+  }
+
+  private Cost percentOfCore(NodeCpu node, Page page, Map<String, Integer> polls)
       throws IOException, InterruptedException {
+    long allBefore = node.withCompilers();
     NodeCpu.Times before = node.now();
     long begun = System.nanoTime();
     for (int second = 0; second < seconds; second++) {
@@ -166,9 +173,9 @@ public final class ConsoleBenchmark implements Callable<Integer> {
       }
       TimeUnit.NANOSECONDS.sleep(begun + TimeUnit.SECONDS.toNanos(second + 1L) - System.nanoTime());
     }
-    return 100.0
-        * TimeUnit.MILLISECONDS.toNanos(node.now().since(before).total())
-        / (System.nanoTime() - begun);
+    double percent = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) / 100.0;
+    return new Cost(
+        (node.withCompilers() - allBefore) / percent, node.now().since(before).total() / percent);
   }
 
   private void ask(Page page, String name) throws IOException, InterruptedException {
