@@ -72,6 +72,7 @@
         <configuration>
           <systemPropertyVariables>
             <tapdb.build>${dist.dir}</tapdb.build>
+            <tapdb.run>${maven.build.timestamp}</tapdb.run>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -4,9 +4,12 @@ package io.tapdb.acceptance.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -15,6 +18,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** The packages of this build, with the archive unpacked in a directory whose name has a blank. */
 public final class Packages implements AutoCloseable {
+  private static final Path MADE = Build.PROJECT.resolve("acceptance/target/packages");
+
   private final Path directory;
 
   /** The exit code of a process, and all that it has printed. */
@@ -60,20 +65,36 @@ public final class Packages implements AutoCloseable {
 
   private Packages(Path build) throws IOException, InterruptedException {
     directory = Files.createTempDirectory("packages").toRealPath();
-    Path make = Build.PROJECT.resolve("dist/src/main/package/make");
-    ProcessBuilder making =
-        new ProcessBuilder(make.toString(), build.toString(), "--dir", directory.toString());
-    making.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    assertThat(Run.of(making).succeeded()).doesNotContain("warning");
+    makeOnce(build);
     String place = Files.createDirectory(unpacked()).toString();
     String archive = file(".tar.gz").toString();
     Run.of(new ProcessBuilder("tar", "-xzf", archive, "--strip-components=1", "-C", place))
         .succeeded();
   }
 
+  /** The JVMs of one Maven run share the packages: the first makes them, and the others wait. */
+  private static void makeOnce(Path build) throws IOException, InterruptedException {
+    Path stamp = MADE.resolve("run-" + System.getProperty("tapdb.run", "" + UUID.randomUUID()));
+    Path lock = Files.createDirectories(MADE.getParent()).resolve("packages.lock");
+    try (FileChannel turn =
+        FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      turn.lock();
+      if (Files.exists(stamp)) {
+        return;
+      }
+      Run.of(new ProcessBuilder("rm", "-rf", MADE.toString())).succeeded();
+      Path make = Build.PROJECT.resolve("dist/src/main/package/make");
+      ProcessBuilder making =
+          new ProcessBuilder(make.toString(), build.toString(), "--dir", MADE.toString());
+      making.environment().put("JAVA_HOME", System.getProperty("java.home"));
+      assertThat(Run.of(making).succeeded()).doesNotContain("warning");
+      Files.createFile(stamp);
+    }
+  }
+
   /** The package whose name has this ending. */
   Path file(String ending) throws IOException {
-    try (Stream<Path> all = Files.list(directory)) {
+    try (Stream<Path> all = Files.list(MADE)) {
       return all.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
     }
   }
