@@ -3,6 +3,7 @@ package io.tapdb.server.http;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMethod;
@@ -76,6 +77,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     allow(STEP_SECONDS, 0);
     keepAlive =
         request.protocolVersion().equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(request);
+    // after their last request, clients such as nc close their half and still read the answer
+    channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, !keepAlive);
     boolean withBody = !request.method().equals(HttpMethod.HEAD);
     underWay = answer(request);
     var unused =

@@ -73,6 +73,20 @@ final class HttpListenerTest {
   }
 
   @Test
+  void aClientThatHasClosedItsHalfIsAnswered() throws IOException {
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      client.setSoTimeout(60_000);
+      client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+      client.shutdownOutput();
+      // meanwhile the event loop sees the end of the input
+      assertThat(RawHttp.get(PLAIN, port, "/live").status()).isEqualTo(200);
+      page.complete(Response.notFound());
+      assertThat(new String(client.getInputStream().readAllBytes(), UTF_8))
+          .startsWith("HTTP/1.1 404");
+    }
+  }
+
+  @Test
   void aBugCostsItsRequestAndShowsNothing() throws IOException {
     page.completeExceptionally(new IllegalStateException("secret"));
     RawHttp reply = RawHttp.get(PLAIN, port, "/");
