@@ -19,6 +19,7 @@ public final class History {
   private static final String CLEAN = "clean";
 
   private final NodeContext node;
+  private final Containment contained;
   private final long run;
   private final Samples samples = new Samples();
   private final SetEvents events;
@@ -27,7 +28,8 @@ public final class History {
   private volatile boolean kept;
 
   public History(NodeContext node, NodePorts ports) {
-    OtherMembers others = new OtherMembers(node, ports.peers());
+    this.contained = new Containment(ports.log());
+    OtherMembers others = new OtherMembers(node, ports.peers(), contained);
     this.node = node;
     this.run = node.clock().millis();
     this.events = new SetEvents(others, node.clock());
@@ -37,7 +39,7 @@ public final class History {
 
   /** Takes a line of the node's log, some of which are events. */
   public void logged(NodeLog.Event line) {
-    events.logged(line);
+    contained.run(() -> events.logged(line));
   }
 
   /** Takes over what the previous process has left, and notes the start; called once. */
@@ -64,8 +66,8 @@ public final class History {
 
   private void sample(Sampler sampler) {
     if (kept) {
-      samples.add(node.clock().millis(), sampler.take());
-      events.tick();
+      contained.run(() -> samples.add(node.clock().millis(), sampler.take()));
+      contained.run(events::tick);
       node.workers().schedule(Samples.INTERVAL_MILLIS, () -> sample(sampler));
     }
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Names the members of the set, and calls them where a lost answer does no harm. */
-record OtherMembers(NodeContext node, Peers peers) {
+record OtherMembers(NodeContext node, Peers peers, Containment contained) {
   private static final long CALL_MILLIS = 5000;
 
   /** Whether this node has found itself in a configuration. */
@@ -48,6 +48,7 @@ record OtherMembers(NodeContext node, Peers peers) {
 
   /** Ignores failures, such as that of an earlier version which does not know the command. */
   void call(HostPort to, Doc command, Consumer<Doc> replied) {
-    new PeerCalls(peers, node.workers()).ask(to, command, CALL_MILLIS, replied, failure -> {});
+    Consumer<Doc> taken = reply -> contained.run(() -> replied.accept(reply));
+    new PeerCalls(peers, node.workers()).ask(to, command, CALL_MILLIS, taken, failure -> {});
   }
 }

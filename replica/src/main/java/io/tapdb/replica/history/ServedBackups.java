@@ -25,6 +25,9 @@ public final class ServedBackups {
   private static final int KEPT = 10;
   private static final long SHARE_MILLIS = 60_000;
 
+  /** More than any host name with its port. */
+  private static final int MAX_MEMBER_BYTES = 1024;
+
   /**
    * One backup; times are in milliseconds.
    *
@@ -45,6 +48,10 @@ public final class ServedBackups {
               .allMatch(Value::isNumber)) {
         throw new TapdbException(
             ErrorCode.BAD_VALUE, "a backup needs member, begun, ended, asOf and bytes");
+      }
+      if (row.get("member").length() > MAX_MEMBER_BYTES) {
+        throw new TapdbException(
+            ErrorCode.BAD_VALUE, "the member of a backup is too long for a host");
       }
       return new Run(
           row.get("member").string(),

@@ -182,6 +182,14 @@ class HistoryOfSetTest {
   }
 
   @Test
+  void aHugeNameDoesNotGetIntoTheListOfBackups() {
+    String run = "{member: '" + "h".repeat(2000) + "', begun: 1, ended: 2, asOf: 1, bytes: 3}";
+    assertThat(set.primary().run("admin", "{_servedBackups: 1, runs: [" + run + "]}").toString())
+        .contains("too long for a host");
+    assertThat(backups(set.primary()).get("runs").doc().size()).isZero();
+  }
+
+  @Test
   void aBackupThatBreaksOffDoesNotCount() {
     set.primary().ok("{insert: 'c', documents: [{}]}");
     BackupTool tool = new BackupTool(set);
