@@ -102,7 +102,9 @@ public interface EmbeddedTapDb extends AutoCloseable {
    */
   void awaitReplication();
 
-  /** Heals, restarts the members that are down, and waits for replication. */
+  /**
+   * Heals, turns fail points off, restarts the members that are down, and waits for replication.
+   */
   void recover();
 
   /** Deletes all documents of a database, and keeps its collections, indexes and views. */

@@ -132,6 +132,12 @@ final class GuestMember {
     }
   }
 
+  /** Turns all fail points off, also those that clients have turned on. */
+  synchronized void disarm() {
+    failPoints.clear();
+    node().ifPresent(node -> GuestThreads.run(node.failPoints()::disarm));
+  }
+
   private static void configure(ReplicaNode node, String name, Doc data) {
     node.failPoints().configure(name, Value.of(data.isEmpty() ? "off" : "alwaysOn"), data);
   }

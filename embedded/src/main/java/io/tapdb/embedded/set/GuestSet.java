@@ -300,6 +300,7 @@ public final class GuestSet implements EmbeddedTapDb {
   @Override
   public void recover() {
     heal();
+    members.forEach(GuestMember::disarm);
     try {
       members.forEach(GuestMember::checkSound);
     } finally {

@@ -36,6 +36,18 @@ class TapDbExtensionTest {
   }
 
   @RepeatedTest(2)
+  void aFailPointEndsWithItsTest(EmbeddedTapDb set) {
+    assertThat(set.command(0, "test", "{count: 'c'}")).contains("\"n\": 0");
+    set.command(
+        0,
+        "admin",
+        """
+        {configureFailPoint: 'failCommand', mode: 'alwaysOn',
+         data: {failCommands: ['count', 'delete'], errorCode: 2}}
+        """);
+  }
+
+  @RepeatedTest(2)
   void aTestSeesNothingOfTheOneBefore(TestDatabase own, EmbeddedTapDb set) {
     assertThat(own).isEqualTo(prepared);
     try (MongoClient client = MongoClients.create(own.uri())) {

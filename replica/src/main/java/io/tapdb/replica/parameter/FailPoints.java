@@ -144,6 +144,11 @@ public final class FailPoints {
     return before == null ? 0 : before.entered();
   }
 
+  /** Turns all fail points off. */
+  public void disarm() {
+    armed.keySet().forEach(name -> configure(name, Value.of("off"), Doc.EMPTY));
+  }
+
   private static void check(String name, Set<String> fields, Doc data) {
     FieldCursor field = data.fields();
     while (field.next()) {
