@@ -21,8 +21,9 @@ metadata:
 spec:
   backoffLimit: 20
   template: {{- $pod | nindent 4 }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" 0 }}
-{{- if gt (int $running) (int .Values.replicas) }}
+{{- /* the stateful set does not tell the number of members: it may have been scaled or deleted by hand */}}
+{{- $listed := lookup "v1" "ConfigMap" .Release.Namespace $name | dig "data" "members" "" | splitList "," }}
+{{- if gt (len $listed) (int .Values.replicas) }}
 ---
 # Members leave the set before their pods end, or it could lose its majority.
 apiVersion: batch/v1

@@ -92,16 +92,28 @@ class ApiServerTest {
     upgrade("replicas=5").succeeded();
     awaitPods(MEMBERS, 5);
 
+    shrink(3);
+    assertThat(kubectl(identities)).isEqualTo(three);
+
+    // the set still has three members, so a pod with a list of one could found another
+    kubectl("scale statefulset db-tapdb --replicas=1");
+    shrink(1);
+  }
+
+  /** Neither the pods nor their list change before the hook has succeeded. */
+  private void shrink(int replicas) throws Exception {
+    String size = "get statefulset,configmap db-tapdb -o=jsonpath={..spec.replicas}{..members}";
+    String before = kubectl(size);
     String hook = "pods --selector=job-name=db-tapdb-shrink";
-    FutureTask<Run> shrinking = new FutureTask<>(() -> upgrade("replicas=3"));
+    FutureTask<Run> shrinking = new FutureTask<>(() -> upgrade("replicas=" + replicas));
     Thread.ofVirtual().start(shrinking);
     awaitPods(hook, 1);
-    assertThat(kubectl("get statefulset db-tapdb -o=jsonpath={.spec.replicas}")).isEqualTo("5");
+    assertThat(kubectl(size)).matches("\\ddb-tapdb-0.*").isEqualTo(before);
     report(hook, "{phase: Succeeded}");
     shrinking.get().succeeded();
 
-    awaitPods(MEMBERS, 3);
-    assertThat(kubectl(identities)).isEqualTo(three);
+    awaitPods(hook, 0);
+    awaitPods(MEMBERS, replicas);
   }
 
   private Run upgrade(String values) throws Exception {
