@@ -77,8 +77,7 @@ public final class DispatcherAssembly {
     steps.add(new SessionStep(node.sessions(), node.transactions(), inSet));
     if (inSet) {
       steps.add(new ClusterTimeStep(node.clusterClock(), node.data(), node.parameters()));
-      steps.add(
-          new LinearizableStep(node.concerns().reads(), node.data(), node.concerns().waiters()));
+      steps.add(new LinearizableStep(node.concerns(), node.data(), node.member()));
     }
     steps.add(new HelpStep());
     steps.add(new FailPointStep(node.failPoints(), node.operations(), node.workers()));

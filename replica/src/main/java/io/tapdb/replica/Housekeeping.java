@@ -78,7 +78,7 @@ final class Housekeeping {
   private void endStopped() {
     context.operations().all().forEach(RunningOperation::wakeIfOverdue);
     context.engine().failKilledWrites();
-    context.concerns().waiters().endStopped();
+    context.concerns().endStopped();
     refill.check();
   }
 

@@ -136,7 +136,7 @@ public final class ReplicaNode implements AutoCloseable {
     ttl.start();
     sessions.start();
     jobs.start();
-    context.concerns().waiters().start();
+    context.concerns().start();
     housekeeping.startChecks();
     if (context.member().isInSet()) {
       housekeeping.startSettingsRefresh();
@@ -360,7 +360,7 @@ public final class ReplicaNode implements AutoCloseable {
     context.operations().killAll(ErrorCode.INTERRUPTED_AT_SHUTDOWN);
     context.requestHooks().flow().close();
     context.engine().stopWrites();
-    context.concerns().waiters().close();
+    context.concerns().close();
     boolean quiet = ports.workers().stop();
     context.cursors().closeAll();
     checkpoints.closeAll();

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
-import io.tapdb.replica.concern.ConcernWaiters;
-import io.tapdb.replica.concern.LeadershipProof;
-import io.tapdb.replica.concern.ReadConcern;
+import io.tapdb.replica.concern.Concerns;
+import io.tapdb.replica.concern.LinearizableRead;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.member.Membership;
 
 /** Has a linearizable read prove, before its reply, that this member was the primary. */
-public record LinearizableStep(ReadConcern readConcern, NodeData data, ConcernWaiters waiters)
+public record LinearizableStep(Concerns concerns, NodeData data, Membership member)
     implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (invocation.fields().hasReadConcern()
-        && readConcern.level(invocation.command()).equals(ReadConcernFields.LINEARIZABLE)) {
-      invocation.proof(new LeadershipProof(data, waiters, invocation.operation())::verify);
+        && concerns.reads().level(invocation.command()).equals(ReadConcernFields.LINEARIZABLE)) {
+      invocation.proof(
+          new LinearizableRead(concerns, data, member, invocation.operation())::verify);
     }
     return true;
   }

@@ -36,12 +36,7 @@ public final class LeadershipProof {
     this.operation = operation;
   }
 
-  /** Waits for a majority for as long as the operation runs. */
-  public void verify(Consumer<TapdbException> shown) {
-    verify(0, shown);
-  }
-
-  /** The same with a limit for the wait for a majority, 0 for none. */
+  /** Waits for a majority for as long as the operation runs, and at most so long unless it is 0. */
   public void verify(long timeoutMillis, Consumer<TapdbException> shown) {
     WriteConcern majority = WriteConcern.MAJORITY.withTimeout(timeoutMillis);
     data.engine()
@@ -125,7 +120,7 @@ public final class LeadershipProof {
     return (long) timeouts.electionTimeoutMillis() + timeouts.heartbeatIntervalMillis();
   }
 
-  private static TapdbException why(WriteConcernError error) {
+  static TapdbException why(WriteConcernError error) {
     return error == null ? null : new TapdbException(error.code(), error.message());
   }
 
@@ -133,10 +128,12 @@ public final class LeadershipProof {
     if (!(failure instanceof TapdbException refused)) {
       throw failure;
     }
-    return refused.code() == ErrorCode.NOT_WRITABLE_PRIMARY
-        ? new TapdbException(
-            ErrorCode.NOT_WRITABLE_PRIMARY,
-            "cannot satisfy linearizable read concern on non-primary node")
-        : refused;
+    return refused.code() == ErrorCode.NOT_WRITABLE_PRIMARY ? notPrimary() : refused;
+  }
+
+  static TapdbException notPrimary() {
+    return new TapdbException(
+        ErrorCode.NOT_WRITABLE_PRIMARY,
+        "cannot satisfy linearizable read concern on non-primary node");
   }
 }

@@ -6,6 +6,8 @@
  * io.tapdb.replica.concern.ConcernDefaults} supplies the defaults. {@link
  * io.tapdb.replica.concern.ConcernWaiters} holds acknowledgements back until enough members have
  * the write, which {@link io.tapdb.replica.concern.WriteConcernProgress} computes. {@link
- * io.tapdb.replica.concern.ReadConcern} chooses the snapshot that a read sees.
+ * io.tapdb.replica.concern.ReadConcern} chooses the snapshot that a read sees, and a {@link
+ * io.tapdb.replica.concern.LinearizableRead} waits for one of the {@link
+ * io.tapdb.replica.concern.LeadershipRounds} before it replies.
  */
 package io.tapdb.replica.concern;

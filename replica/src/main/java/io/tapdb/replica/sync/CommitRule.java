@@ -25,6 +25,14 @@ public interface CommitRule {
     return row.term() == leadTerm;
   }
 
+  /**
+   * Whether a report that counts shows that its member still followed this primary when a read was
+   * over. Only the answer to a round that began after the read does, however recent others are.
+   */
+  default boolean confirms(Progress.Row row, long round) {
+    return row.round() >= round;
+  }
+
   /** The number of data-bearing voters that commit an entry. */
   default int needed(SetConfig config) {
     return config.writeMajority();

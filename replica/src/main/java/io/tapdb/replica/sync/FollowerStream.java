@@ -36,6 +36,13 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private boolean lastWasFull;
   private SourceFacts reported;
   private boolean reportedOnlyDurable;
+  private long reportedRound;
+
+  /**
+   * Whether no report has come since the last new round; a frozen follower gets no further ones.
+   */
+  private boolean awaitsAnswer;
+
   private long reportedAtNanos;
   private long receivedAtNanos;
   private boolean matched;
@@ -130,6 +137,10 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
       // a writer may be waiting for the entries in flight
       send(List.of());
     }
+    if (!ended && !awaitsAnswer && source.round(reported.term()) > reportedRound) {
+      // a linearizable read waits, and need not wait for the follower's disk
+      send(List.of());
+    }
     // if entries are in flight, more will follow soon and carry the news
     if (!ended && inFlight.isEmpty() && !reader.isReading()) {
       sendNews();
@@ -216,7 +227,11 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     reported = source.facts();
     reportedAtNanos = source.nowNanos();
     reportedOnlyDurable = source.needsOnlyDurable();
-    stream.send(new SourceMessage.Batch(reported, previous, entries, reportedOnlyDurable).encode());
+    long round = source.round(reported.term());
+    awaitsAnswer |= round != reportedRound;
+    reportedRound = round;
+    stream.send(
+        new SourceMessage.Batch(reported, previous, entries, reportedOnlyDurable, round).encode());
     source.metrics().batchesSent.increment();
   }
 
@@ -269,12 +284,13 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
 
   private void received(OpTime last) {
     receivedAtNanos = source.nowNanos();
-    boolean taken = false;
+    boolean freed = awaitsAnswer;
+    awaitsAnswer = false;
     while (!inFlight.isEmpty() && !inFlight.peek().last().isAfter(last)) {
       bytesInFlight -= inFlight.remove().bytes();
-      taken = true;
+      freed = true;
     }
-    if (taken) {
+    if (freed) {
       pump();
     }
   }

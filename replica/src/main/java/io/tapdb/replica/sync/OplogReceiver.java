@@ -56,6 +56,7 @@ final class OplogReceiver implements StreamListener {
   private boolean matched;
   private boolean starved;
   private boolean onlyDurable;
+  private long round;
   private long receivedAtNanos;
   private long reportedAtNanos;
   private boolean ended;
@@ -171,11 +172,19 @@ final class OplogReceiver implements StreamListener {
     if (ended) {
       return;
     }
+    boolean asks = batch.round() != round;
+    round = batch.round();
+    context.progress().enterRound(facts.term(), round);
     if (!matched) {
       matched = true;
       owner.matched(this);
+    } else if (asks) {
+      report(receivedAtNanos);
     }
-    inbox.add(batch);
+    // rounds keep coming while entries wait for room, and must not pile up behind them
+    if (!batch.entries().isEmpty()) {
+      inbox.add(batch);
+    }
     for (RawEntry entry : batch.entries()) {
       context.metrics().entriesWaiting.increment();
       context.metrics().bytesWaiting.add(entry.bytes().length);

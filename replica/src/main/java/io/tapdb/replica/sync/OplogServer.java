@@ -188,6 +188,10 @@ final class OplogServer implements StreamAcceptor {
     return context.progress().needsOnlyDurable(clock.nanos());
   }
 
+  long round(long term) {
+    return context.progress().round(term);
+  }
+
   long nowNanos() {
     return clock.nanos();
   }

@@ -8,10 +8,8 @@ import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -36,19 +34,29 @@ public final class Progress {
    * @param host its address in the configuration that it uses; distinguishes it from another
    *     machine that had or now has the same id
    * @param term its term when it made the report
+   * @param round the newest {@linkplain #enterRound round} of that term that it had heard of
    */
-  public record Row(int memberId, String host, LogPositions log, long term) {}
+  public record Row(int memberId, String host, LogPositions log, long term, long round) {
+    /** In a report that a version before 0.7.0 has made or passed on. */
+    public static final long NO_ROUNDS = -1;
+
+    /** A report of such a version. */
+    public Row(int memberId, String host, LogPositions log, long term) {
+      this(memberId, host, log, term, NO_ROUNDS);
+    }
+  }
 
   private final CommitRule rule;
-  private final Map<Integer, Row> others = new TreeMap<>();
-  private final Map<Integer, String> hosts = new HashMap<>();
+  private final MemberReports others = new MemberReports();
   private final List<Runnable> onMoved = new CopyOnWriteArrayList<>();
+  private final List<Runnable> onRound = new CopyOnWriteArrayList<>();
   private final List<Runnable> onAppended = new CopyOnWriteArrayList<>();
   private final List<Runnable> onLeadershipEnded = new CopyOnWriteArrayList<>();
   private SetConfig config;
   private int selfId = -1;
   private LogPositions own = LogPositions.NONE;
   private volatile long term;
+  private long round;
   private long leadTerm = NOT_LEADING;
   private boolean appliedWanted;
   private long appliedWantedNanos;
@@ -95,7 +103,7 @@ public final class Progress {
 
   /** The progress of all members, including this one, in order of their ids. */
   public synchronized List<Row> rows() {
-    Map<Integer, Row> all = new TreeMap<>(others);
+    Map<Integer, Row> all = others.copy();
     if (selfId >= 0) {
       all.put(selfId, ownRow());
     }
@@ -104,7 +112,7 @@ public final class Progress {
 
   /** The reports of other members, in order of their ids. */
   public synchronized List<Row> others() {
-    return List.copyOf(others.values());
+    return others.all();
   }
 
   /** The progress that counts for this member as primary; empty if it is not. */
@@ -141,13 +149,17 @@ public final class Progress {
   }
 
   private Row ownRow() {
-    LogPositions log = own;
-    return new Row(selfId, hosts.getOrDefault(selfId, ""), log, term);
+    return new Row(selfId, others.hostOf(selfId), own, term, round);
   }
 
   /** Registers a listener for any progress, called on any thread; must be fast. */
   public void onMoved(Runnable listener) {
     onMoved.add(listener);
+  }
+
+  /** Registers one for a new round, or a report that has no other news; few need to know. */
+  public void onRound(Runnable listener) {
+    onRound.add(listener);
   }
 
   /**
@@ -170,9 +182,8 @@ public final class Progress {
   public void enterTerm(long newTerm) {
     boolean higher;
     synchronized (this) {
-      higher = newTerm > term;
+      higher = raiseTerm(newTerm);
       if (higher) {
-        term = newTerm;
         // this member's progress counts for that term from here on
         count();
       }
@@ -180,6 +191,34 @@ public final class Progress {
     if (higher) {
       moved();
     }
+  }
+
+  private boolean raiseTerm(long newTerm) {
+    boolean higher = newTerm > term;
+    if (higher) {
+      term = newTerm;
+      round = 0;
+    }
+    return higher;
+  }
+
+  /**
+   * The primary of that term has begun this round. Rounds travel down the streams of the oplog, and
+   * a report that names one shows that its member was still in that term afterwards.
+   */
+  public void enterRound(long ofTerm, long newRound) {
+    synchronized (this) {
+      if (ofTerm != term || newRound <= round) {
+        return;
+      }
+      round = newRound;
+    }
+    onRound.forEach(Runnable::run);
+  }
+
+  /** The newest round of that term that this member knows; 0 if it is in another term. */
+  synchronized long round(long ofTerm) {
+    return ofTerm == term ? round : 0;
   }
 
   /** The configuration changed; reports of members that it does not list are dropped. */
@@ -190,17 +229,10 @@ public final class Progress {
       }
       config = newConfig;
       selfId = newSelfId;
-      hosts.clear();
-      newConfig.members().forEach(member -> hosts.put(member.id(), member.host().toString()));
-      others.values().removeIf(row -> !isOfAnother(row));
+      others.configure(newConfig, newSelfId);
       count();
     }
     moved();
-  }
-
-  /** Whether a report comes from another current member, and not from one that was replaced. */
-  private boolean isOfAnother(Row row) {
-    return row.memberId() != selfId && row.host().equals(hosts.get(row.memberId()));
   }
 
   /**
@@ -212,7 +244,7 @@ public final class Progress {
   public void opened(LogPositions log, Position flushed) {
     synchronized (this) {
       own = log;
-      term = Math.max(term, log.written().opTime().term());
+      raiseTerm(log.written().opTime().term());
       committed = Position.later(committed, flushed);
     }
     moved();
@@ -259,28 +291,16 @@ public final class Progress {
    */
   public long report(List<Row> rows) {
     long highest = 0;
+    boolean hasMoved = false;
     synchronized (this) {
       for (Row row : rows) {
         highest = Math.max(highest, row.term());
-        if (isOfAnother(row)) {
-          others.merge(row.memberId(), row, Progress::later);
-        }
+        hasMoved |= others.add(row);
       }
       count();
     }
-    moved();
+    (hasMoved ? onMoved : onRound).forEach(Runnable::run);
     return highest;
-  }
-
-  /**
-   * The later of two reports. Within one term the entries that count are never truncated; in a
-   * later term they may have been.
-   */
-  private static Row later(Row before, Row after) {
-    if (before.term() != after.term()) {
-      return before.term() > after.term() ? before : after;
-    }
-    return new Row(after.memberId(), after.host(), before.log().later(after.log()), after.term());
   }
 
   /**

@@ -16,7 +16,7 @@ final class ProgressEvents {
   private final Progress progress;
   private final DataEvents events;
   private final AtomicBoolean queued = new AtomicBoolean();
-  private final Map<Integer, Progress.Row> reported = new TreeMap<>();
+  private final Map<Integer, Event> reported = new TreeMap<>();
   private Event.LogMoved ownReported;
 
   ProgressEvents(Progress progress, DataEvents events) {
@@ -40,8 +40,9 @@ final class ProgressEvents {
       news.add(own);
     }
     for (Progress.Row row : progress.others()) {
-      if (!row.equals(reported.put(row.memberId(), row))) {
-        news.add(new Event.ProgressSeen(row.memberId(), row.log(), row.term()));
+      Event seen = new Event.ProgressSeen(row.memberId(), row.log(), row.term());
+      if (!seen.equals(reported.put(row.memberId(), seen))) {
+        news.add(seen);
       }
     }
     return news;

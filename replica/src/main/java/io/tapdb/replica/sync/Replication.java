@@ -66,6 +66,7 @@ public final class Replication implements DataPlane {
     plane.context.oplog().begin();
     plane.following.opened();
     setup.progress().onMoved(plane::wake);
+    setup.progress().onRound(plane::wakeExecutor);
     setup.progress().onAppended(plane::appended);
     plane.moved.moved();
     plane.tickLater();

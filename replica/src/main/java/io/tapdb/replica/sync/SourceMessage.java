@@ -13,9 +13,12 @@ sealed interface SourceMessage {
    *
    * @param previous the entry before the first one
    * @param onlyDurable whether the follower may report applied entries together with their fsync;
-   *     in a last byte that versions before 0.6.0 neither send nor read
+   *     in a trailing byte that versions before 0.6.0 neither send nor read
+   * @param round the source's {@linkplain Progress#enterRound round}; it follows that byte since
+   *     0.7.0
    */
-  record Batch(SourceFacts facts, OpTime previous, List<RawEntry> entries, boolean onlyDurable)
+  record Batch(
+      SourceFacts facts, OpTime previous, List<RawEntry> entries, boolean onlyDurable, long round)
       implements SourceMessage {
     /** The last entry of the batch. */
     OpTime last() {
@@ -57,7 +60,7 @@ sealed interface SourceMessage {
   }
 
   private static byte[] encode(Batch batch) {
-    int size = 1 + SourceFacts.BYTES + WireWriter.OP_TIME_BYTES + Integer.BYTES + 1;
+    int size = 1 + SourceFacts.BYTES + WireWriter.OP_TIME_BYTES + Integer.BYTES + 1 + Long.BYTES;
     for (RawEntry entry : batch.entries()) {
       size = Math.addExact(size, ENTRY_HEADER_BYTES + entry.bytes().length);
     }
@@ -67,7 +70,7 @@ sealed interface SourceMessage {
     for (RawEntry entry : batch.entries()) {
       to.put(entry.opTime()).put(entry.bytes());
     }
-    return to.put((byte) (batch.onlyDurable() ? 1 : 0)).message();
+    return to.put((byte) (batch.onlyDurable() ? 1 : 0)).put(batch.round()).message();
   }
 
   static SourceMessage decode(byte[] message) throws WireReader.WireFault {
@@ -99,6 +102,7 @@ sealed interface SourceMessage {
       entries.add(entry);
       last = entry.opTime();
     }
-    return new Batch(facts, previous, entries, from.hasMore() && from.oneByte() != 0);
+    boolean onlyDurable = from.hasMore() && from.oneByte() != 0;
+    return new Batch(facts, previous, entries, onlyDurable, from.hasMore() ? from.int64() : 0);
   }
 }

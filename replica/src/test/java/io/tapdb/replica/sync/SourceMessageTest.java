@@ -37,7 +37,7 @@ class SourceMessageTest {
   }
 
   private static SourceMessage.Batch batch(RawEntry... entries) {
-    return new SourceMessage.Batch(FACTS, OpTime.of(9, 1, 6), List.of(entries), true);
+    return new SourceMessage.Batch(FACTS, OpTime.of(9, 1, 6), List.of(entries), true, 41);
   }
 
   @Test
@@ -45,6 +45,7 @@ class SourceMessageTest {
     SourceMessage.Batch sent = batch(entry(10, 6, 5), entry(11, 7, 0), entry(12, 7, 70_000));
     SourceMessage.Batch come = (SourceMessage.Batch) SourceMessage.decode(sent.encode());
     assertThat(come.facts()).isEqualTo(FACTS);
+    assertThat(come.round()).isEqualTo(41);
     assertThat(come.previous()).isEqualTo(sent.previous());
     assertThat(come.last()).isEqualTo(OpTime.of(12, 1, 7));
     assertThat(come.entries())
@@ -56,8 +57,22 @@ class SourceMessageTest {
   void anOlderSourceGetsEveryReport() throws WireFault {
     byte[] sent = batch(entry(10, 6, 5)).encode();
     assertThat(((SourceMessage.Batch) SourceMessage.decode(sent)).onlyDurable()).isTrue();
-    byte[] older = Arrays.copyOf(sent, sent.length - 1);
+    byte[] older = Arrays.copyOf(sent, sent.length - 1 - Long.BYTES);
     assertThat(((SourceMessage.Batch) SourceMessage.decode(older)).onlyDurable()).isFalse();
+  }
+
+  @Test
+  void messagesOfVersion060EndBeforeTheRounds() throws WireFault {
+    byte[] sent = batch(entry(10, 6, 5)).encode();
+    SourceMessage.Batch older =
+        (SourceMessage.Batch) SourceMessage.decode(Arrays.copyOf(sent, sent.length - Long.BYTES));
+    assertThat(older.onlyDurable()).isTrue();
+    assertThat(older.round()).isZero();
+    Progress.Row row = new Progress.Row(0, "m0:1", LogPositions.NONE, 7, 41);
+    byte[] report = new FollowerReport(OpTime.NULL, List.of(row, row)).encode();
+    assertThat(FollowerReport.decode(Arrays.copyOf(report, report.length - 2 * Long.BYTES)).rows())
+        .hasSize(2)
+        .containsOnly(new Progress.Row(0, "m0:1", LogPositions.NONE, 7, Progress.Row.NO_ROUNDS));
   }
 
   @Test
@@ -79,7 +94,7 @@ class SourceMessageTest {
         new FollowerReport(
             OpTime.of(5, 1, 1),
             List.of(
-                new Progress.Row(0, "m0:1", log, 7),
+                new Progress.Row(0, "m0:1", log, 7, 41),
                 new Progress.Row(200, "m\u00fc:2", LogPositions.NONE, 6)));
     assertThat(FollowerReport.decode(report.encode())).isEqualTo(report);
     FollowerStreamRequest opening =

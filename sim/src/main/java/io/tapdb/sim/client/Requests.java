@@ -182,7 +182,9 @@ final class Requests {
     HistoryEvent event =
         histories.begin(
             document, new HistoryEvent(HistoryEvent.Kind.READ, 0, 0, world.timeline().now()));
-    client.send(client.primary(), command, reply -> showed(event, reply), event::nothing);
+    // a read goes wrong at a primary that does not know yet that it was replaced
+    int member = world.random().nextBoolean() ? client.primary() : client.formerPrimary();
+    client.send(member, command, reply -> showed(event, reply), event::nothing);
   }
 
   private void showed(HistoryEvent event, Doc reply) {

@@ -194,30 +194,6 @@ class RetriedWritesTest {
   }
 
   @Test
-  void aLinearizableReadEndsOnlyWhereAMajorityFollows() {
-    String read = "{find: 'c', filter: {_id: 1}, readConcern: {level: 'linearizable'}}";
-    try (TestSet set = TestSet.of(3).initiate()) {
-      TestMember old = set.primary();
-      old.ok("{insert: 'c', documents: [{_id: 1, n: 0}], writeConcern: {w: 3}}");
-      Doc found = old.ok(read);
-      assertThat(show(found, "cursor.firstBatch")).isEqualTo("[{\"_id\": 1, \"n\": 0}]");
-      set.isolate(old, true);
-      Pending limited =
-          old.begin("test", read.substring(0, read.length() - 1) + ", maxTimeMS: 500}");
-      Pending stale = old.begin("test", read);
-      set.until(limited::isDone, 2000);
-      assertThat(show(limited.reply(), "code")).isEqualTo("50");
-      set.until(stale::isDone, 30_000);
-      assertThat(show(stale.reply(), "code")).isEqualTo("189");
-      Doc secondary =
-          old.run(
-              "test",
-              read.substring(0, read.length() - 1) + ", $readPreference: {mode: 'nearest'}}");
-      assertThat(show(secondary, "code")).isEqualTo("10107");
-    }
-  }
-
-  @Test
   void aSnapshotIsOneMomentForAllThatIsRead() {
     try (TestSet set = TestSet.of(3).initiate()) {
       TestMember primary = set.primary();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Value;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.election.VoteRules;
 import io.tapdb.election.Voter;
@@ -118,6 +119,17 @@ class PlantedBugsTest {
   }
 
   @Test
+  void answeringALinearizableReadAtOnceIsFound() {
+    assertFound(
+        10,
+        settings ->
+            settings
+                .with(SetSimulation.Feature.TWO_PRIMARIES)
+                .withStrategies(receiving(PlantedBugsTest::withoutLinearizable)),
+        "Linearizability");
+  }
+
+  @Test
   void flushingWhatIsNotCommittedIsFound() {
     CommitRule hasty =
         new CommitRule() {
@@ -178,6 +190,14 @@ class PlantedBugsTest {
       }
     }
     return rest.build().toByteArray();
+  }
+
+  private static byte[] withoutLinearizable(byte[] command) {
+    Doc request = new Doc(command);
+    Value concern = request.get("readConcern");
+    boolean asks =
+        concern.isDocument() && concern.doc().get("level").sameBytes(Value.of("linearizable"));
+    return asks ? without("readConcern", request).toByteArray() : command;
   }
 
   private static byte[] withoutNumber(byte[] command) {
