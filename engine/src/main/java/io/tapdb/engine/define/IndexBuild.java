@@ -7,13 +7,15 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
+import io.tapdb.engine.write.WriteTask;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Fills indexes chunk by chunk through the lane while writes continue, and makes them usable when
- * all records have been indexed.
+ * all records have been indexed and the unique ones have shown no duplicates.
  *
  * <p>Writes maintain the new indexes from the start of the build. If a write changes a record of a
  * chunk before the chunk is committed, the lane plans the chunk again. The chunks run one after
@@ -67,34 +69,48 @@ public final class IndexBuild {
 
   /** Begins with the first chunk. */
   public void start() {
-    workers.execute(() -> fillAfter(0));
+    fillAfter(0);
   }
 
   private void fillAfter(long recordId) {
-    try {
-      operation.checkForInterrupt();
-      submitChunk(recordId);
-    } catch (RuntimeException failed) {
-      // planning changes nothing, so even a bug concerns only this build
-      giveUp(failed);
+    run(
+        new FillIndexes(collection, tables, recordId, true),
+        filled -> {
+          records += filled.records();
+          progress.filled(records);
+          if (filled.done()) {
+            check(0, null);
+          } else {
+            fillAfter(filled.lastRecordId());
+          }
+        });
+  }
+
+  /** Checks the rest of the index with that number in {@link #tables}, and then the later ones. */
+  private void check(int number, byte[] from) {
+    if (number == tables.size()) {
+      workers.execute(this::show);
+    } else {
+      run(
+          new CheckUnique(collection, tables.get(number), from),
+          next -> check(next.isPresent() ? number : number + 1, next.orElse(null)));
     }
   }
 
-  private void submitChunk(long recordId) {
-    lane.submit(
-        new StoppableTask<>(new FillIndexes(collection, tables, recordId, true), operation),
-        false,
-        WriteListener.of(
-            (filled, at) -> {
-              records += filled.records();
-              progress.filled(records);
-              if (filled.done()) {
-                workers.execute(IndexBuild.this::show);
-              } else {
-                workers.execute(() -> fillAfter(filled.lastRecordId()));
-              }
-            },
-            this::giveUp));
+  private <R> void run(WriteTask<R> chunk, Consumer<R> then) {
+    workers.execute(
+        () -> {
+          try {
+            operation.checkForInterrupt();
+            lane.submit(
+                new StoppableTask<>(chunk, operation),
+                false,
+                WriteListener.of((answer, at) -> then.accept(answer), this::giveUp));
+          } catch (RuntimeException failed) {
+            // planning changes nothing, so even a bug concerns only this build
+            giveUp(failed);
+          }
+        });
   }
 
   private void show() {

@@ -21,8 +21,8 @@ import java.util.concurrent.Executor;
  * between oplog batches, so that little is left to do when the entry arrives that finishes the
  * build.
  *
- * <p>This is only an optimization. It stops when memory is short, when two documents temporarily
- * have the same key, or when this node becomes primary. Used by the lane only.
+ * <p>This is only an optimization. It stops when memory is short, when a document cannot be
+ * indexed, or when this node becomes primary. Used by the lane only.
  */
 public final class ReplicatedIndexBuilds implements IndexFilling {
   private final CommitLane lane;
@@ -79,7 +79,7 @@ public final class ReplicatedIndexBuilds implements IndexFilling {
       if (fill(collection, left, start(left), true) != DONE) {
         goOn(collection, left);
       }
-    } catch (TapdbException duplicate) {
+    } catch (TapdbException refused) {
       // the node that builds the index decides whether it is kept
     }
   }

@@ -14,7 +14,7 @@ import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
-import java.util.Arrays;
+import io.tapdb.engine.write.DuplicateKey;
 import java.util.List;
 
 /**
@@ -124,7 +124,7 @@ record UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView v
           scan.operation.checkForInterrupt();
         }
         byte[] key = keys.key();
-        boolean same = previous != null && hasSameValues(previous, key);
+        boolean same = previous != null && DuplicateKey.hasSameValues(previous, key);
         if (same && !inGroup) {
           report.addOpen().openArray("ids").add(idOf(previous));
         }
@@ -144,11 +144,6 @@ record UniqueConversion(CollectionEntry collection, IndexEntry index, ReadView v
           "Cannot convert the index to unique. Please resolve conflicting documents before running collMod again.",
           (inGroup ? report.close().close() : report).close().build());
     }
-  }
-
-  /** A key ends with its record id. */
-  private static boolean hasSameValues(byte[] a, byte[] b) {
-    return Arrays.equals(a, 0, a.length - Long.BYTES, b, 0, b.length - Long.BYTES);
   }
 
   private Value idOf(byte[] key) {

@@ -8,21 +8,25 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * The keys that an index build has put into one memtable: a sorted run for each chunk of records,
- * merged when they are first read.
+ * merged when they are read.
  *
  * <p>They lie below the versions that writes give the same keys, whichever came first. That is
  * sound because writes maintain an index from the start of its build: if a write has touched a key
  * that is filled later, the last such write has put it.
  *
- * <p>One writer, many readers. Readers merge under this object's lock, which the writer never
- * takes.
+ * <p>One writer, many readers. Writes look into a unique index between any two chunks, while they
+ * are planned and again on the commit lane. So a lookup takes no lock while few runs are unmerged,
+ * and then merges only what takes a few milliseconds; a longer backlog meets the plan first.
  */
 final class FilledKeys {
-  /** That of the first run. No query uses the index before the last one is there. */
+  private static final int MAX_UNMERGED = 8;
+  private static final int MAX_SHORT_MERGE_KEYS = 1 << 16;
+
+  /** The timestamp of the first run. No query uses the index before the last one is there. */
   private final long timestamp;
 
   private final Queue<KeyRun> added = new ConcurrentLinkedQueue<>();
-  private KeyRun merged = KeyRun.merge(List.of());
+  private volatile List<KeyRun> merged = List.of();
 
   FilledKeys(long timestamp) {
     this.timestamp = timestamp;
@@ -32,15 +36,39 @@ final class FilledKeys {
     added.add(run);
   }
 
-  synchronized KeyRun all() {
-    if (!added.isEmpty()) {
-      List<KeyRun> runs = new ArrayList<>(List.of(merged));
-      for (KeyRun run = added.poll(); run != null; run = added.poll()) {
-        runs.add(run);
-      }
-      merged = KeyRun.merge(runs);
+  /** A cursor for each run. A scan of everything is worth merging them all first. */
+  List<EntryCursor> cursors(KeyRange range, boolean reverse) {
+    List<KeyRun> runs = runs(range.low() == null && range.high() == null);
+    return runs.stream().map(run -> run.cursor(range, reverse)).toList();
+  }
+
+  private List<KeyRun> runs(boolean asOne) {
+    // in this order, because a merge publishes its result before it removes what it has merged
+    List<KeyRun> runs = new ArrayList<>(added);
+    int unmerged = runs.size();
+    runs.addAll(merged);
+    return (asOne ? runs.size() > 1 : unmerged > MAX_UNMERGED) ? merge(asOne) : runs;
+  }
+
+  /** Merges the added runs, together with all others or with those of a similar, small size. */
+  private synchronized List<KeyRun> merge(boolean asOne) {
+    List<KeyRun> kept = new ArrayList<>(merged);
+    List<KeyRun> joined = new ArrayList<>(added);
+    int taken = joined.size();
+    long size = joined.stream().mapToLong(KeyRun::size).sum();
+    while (!kept.isEmpty()
+        && (asOne || kept.getLast().size() <= Math.min(2 * size, MAX_SHORT_MERGE_KEYS - size))) {
+      size += kept.getLast().size();
+      joined.add(kept.removeLast());
     }
-    return merged;
+    if (!joined.isEmpty()) {
+      kept.add(joined.size() == 1 ? joined.getFirst() : KeyRun.merge(joined));
+    }
+    merged = kept;
+    for (int i = 0; i < taken; i++) {
+      added.remove();
+    }
+    return kept;
   }
 
   boolean isVisibleAt(long readTimestamp) {
@@ -53,7 +81,14 @@ final class FilledKeys {
    * @param written its newest version from a write, or null
    */
   Version below(Version written, byte[] key) {
-    boolean hidden = written != null && written.at(timestamp) != null;
-    return hidden ? written : Version.over(written, all().versionOf(key, timestamp));
+    if (written == null || written.at(timestamp) == null) {
+      for (KeyRun run : runs(false)) {
+        Version filled = run.versionOf(key, timestamp);
+        if (filled != null) {
+          return Version.over(written, filled);
+        }
+      }
+    }
+    return written;
   }
 }

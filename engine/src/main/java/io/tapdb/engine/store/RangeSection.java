@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -44,9 +45,12 @@ final class RangeSection extends Section {
   EntryCursor cursor(KeyRange range, boolean reverse, long readTimestamp) {
     EntryCursor written = new Walk(range, reverse, readTimestamp);
     FilledKeys built = filled;
-    return built == null || !built.isVisibleAt(readTimestamp)
-        ? written
-        : new MergedCursor(List.of(written, built.all().cursor(range, reverse)), reverse, true);
+    if (built == null || !built.isVisibleAt(readTimestamp)) {
+      return written;
+    }
+    List<EntryCursor> layers = new ArrayList<>(List.of(written));
+    layers.addAll(built.cursors(range, reverse));
+    return new MergedCursor(layers, reverse, true);
   }
 
   @Override

@@ -212,11 +212,8 @@ final class Applier {
 
   /** Puts versions of index keys for existing records; they are not in the log. */
   void fill(WritePlan.FillStep fill, OpTime published) {
-    for (KeyChange key : fill.uniqueKeys()) {
-      store.put(key.table(), key.key(), published, key.value());
-    }
-    if (fill.otherKeys().size() > 0) {
-      store.fill(fill.table(), fill.otherKeys(), published);
+    if (fill.keys().size() > 0) {
+      store.fill(fill.table(), fill.keys(), published);
     }
     noteMultikey(fill.collection().uuid(), fill.index(), fill.multikey(), published);
   }

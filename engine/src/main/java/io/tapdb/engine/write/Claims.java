@@ -60,7 +60,6 @@ final class Claims {
         }
         yield found;
       }
-      case WritePlan.FillStep fill -> uniqueValues(fill.uniqueKeys());
       default -> List.of();
     };
   }

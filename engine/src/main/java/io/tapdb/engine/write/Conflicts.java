@@ -154,11 +154,6 @@ final class Conflicts {
         return true;
       }
     }
-    for (KeyChange key : fill.uniqueKeys()) {
-      if (store.prefixChangedSince(key.table(), key.prefix(), plan.timestamp())) {
-        return true;
-      }
-    }
     return false;
   }
 }

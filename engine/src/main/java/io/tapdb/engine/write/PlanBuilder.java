@@ -361,7 +361,7 @@ public final class PlanBuilder {
    * @param index its number in the collection
    */
   public IndexFill beginFill(CollectionEntry collection, int index) {
-    return new IndexFill(collection, index, unique);
+    return new IndexFill(collection, index);
   }
 
   /**
@@ -369,7 +369,6 @@ public final class PlanBuilder {
    *
    * @param mayFail whether the build may still fail because the keys are too large
    * @return the heap that the keys take
-   * @throws TapdbException for a duplicate key
    */
   public long collect(List<IndexFill> fills, long recordId, Doc document, boolean mayFail) {
     if (fills.isEmpty()) {
@@ -382,7 +381,7 @@ public final class PlanBuilder {
     DocumentKeys keys = new DocumentKeys(document, charged, mayFail);
     long bytes = 0;
     for (IndexFill fill : fills) {
-      bytes += fill.add(recordId, document, keys);
+      bytes += fill.add(recordId, keys);
     }
     keys.checkWithOtherIndexes(collection);
     charged.keep(bytes);

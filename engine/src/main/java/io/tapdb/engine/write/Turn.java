@@ -5,6 +5,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.SessionId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -56,13 +57,13 @@ final class Turn {
   }
 
   private static List<Claims.Claim> needs(WritePlan.Step step) {
-    List<Claims.Claim> needed = Claims.claims(step);
     if (step instanceof WritePlan.FillStep fill) {
-      for (long recordId : fill.recordIds()) {
-        needed.add(new Claims.ClaimedRecord(fill.collection().recordTable(), recordId));
-      }
+      return Arrays.stream(fill.recordIds())
+          .<Claims.Claim>mapToObj(
+              id -> new Claims.ClaimedRecord(fill.collection().recordTable(), id))
+          .toList();
     }
-    return needed;
+    return Claims.claims(step);
   }
 
   private boolean coversCollection(WritePlan.Step step) {

@@ -4,15 +4,8 @@ package io.tapdb.engine.write;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
-import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.KeyReader;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.index.IndexField;
-import io.tapdb.engine.store.EntryCursor;
-import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import java.nio.ByteBuffer;
@@ -46,7 +39,8 @@ final class UniqueCheck {
   void admit(DocumentWrite write) {
     for (KeyChange key : write.keys()) {
       if (key.isUnique() && isTaken(key)) {
-        throw duplicate(write.collection(), key, write.after());
+        throw DuplicateKey.error(
+            write.collection(), key.table(), key.key(), typesOf(key), write.after());
       }
     }
     // a refused write removes nothing; one write never removes and adds the same key
@@ -62,13 +56,6 @@ final class UniqueCheck {
       if (key.isUnique()) {
         added.add(taken(key));
       }
-    }
-  }
-
-  /** Checks and adds a key of a record that is older than the unique index. */
-  void admitFill(CollectionEntry collection, long recordId, Doc document, KeyChange key) {
-    if (!added.add(taken(key)) || isOthers(key, recordId)) {
-      throw duplicate(collection, key, document);
     }
   }
 
@@ -94,47 +81,6 @@ final class UniqueCheck {
     Taken taken = taken(key);
     return added.contains(taken)
         || (!removed.contains(taken) && snapshot.hasPrefix(key.table(), key.prefix()));
-  }
-
-  private boolean isOthers(KeyChange key, long recordId) {
-    try (EntryCursor cursor = snapshot.scan(key.table(), KeyRange.prefix(key.prefix()), false)) {
-      while (cursor.next()) {
-        if (Tables.recordId(cursor.key()) != recordId) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static TapdbException duplicate(CollectionEntry collection, KeyChange key, Doc document) {
-    IndexEntry index = null;
-    for (IndexEntry each : collection.indexes()) {
-      index = each.table() == key.table() ? each : index;
-    }
-    DocWriter values = new DocWriter();
-    StringBuilder text = new StringBuilder("{ ");
-    KeyReader reader = new KeyReader(key.key(), typesOf(key));
-    boolean readable = KeyReader.canRestore(typesOf(key));
-    for (IndexField field : index.fields()) {
-      Value value = readable ? reader.next(field.descending()) : field.path().valueIn(document);
-      text.append(text.length() > 2 ? ", " : "").append(field.path()).append(": ").append(value);
-      values.put(field.path().text(), value);
-    }
-    return new TapdbException(
-        ErrorCode.DUPLICATE_KEY,
-        "E11000 duplicate key error collection: "
-            + collection.namespace()
-            + " index: "
-            + index.name()
-            + (index.collation().isSimple() ? "" : " collation: " + index.collation())
-            + " dup key: "
-            + text.append(" }"),
-        new DocWriter()
-            .put("keyPattern", index.keyPattern())
-            .put("keyValue", values.build())
-            .put("collation", index.collation().stored())
-            .build());
   }
 
   private static byte[] typesOf(KeyChange key) {

@@ -54,8 +54,7 @@ public final class WritePlan {
       CollectionEntry collection,
       int index,
       long[] recordIds,
-      List<KeyChange> uniqueKeys,
-      KeyRun otherKeys,
+      KeyRun keys,
       long multikey,
       long keyBytes,
       boolean needsNewFormat)

@@ -20,12 +20,16 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds indexes step by step, with other operations between two steps. */
 class IndexBuildTest {
@@ -202,6 +206,44 @@ class IndexBuildTest {
     finish();
     assertThat(answers).containsExactly(new CatalogChanges.Created(1, 2, false));
     assertThat(engine.problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+  void aDuplicateIsFoundWhereverTheChunksOfTheCheckEnd(int twice) {
+    String document = "{_id: %d, a: '%d" + "x".repeat(100_000) + "'}";
+    IntStream.range(0, 7).forEach(i -> engine.insert(document.formatted(i, i)));
+    engine.insert(document.formatted(7, twice));
+    List<Object> answers =
+        begin(Operation.UNSTOPPABLE, "{key: {b: 1}}", "{key: {a: 1}, unique: true}");
+    finish();
+    engine.delete("{_id: 7}", false);
+    List<Object> again = begin(Operation.UNSTOPPABLE, "{key: {a: 1}, unique: true}");
+    finish();
+    assertThat(answers).containsExactly(ErrorCode.DUPLICATE_KEY);
+    assertThat(again).containsExactly(new CatalogChanges.Created(1, 2, false));
+  }
+
+  /** Before a value is filled the write succeeds and the build fails; afterwards, the other way. */
+  @Test
+  void aDuplicateThatIsWrittenAfterAnyStepEndsEitherTheWriteOrTheBuild() {
+    Set<Boolean> refusals = new HashSet<>();
+    for (int before = 0; before < 7; before++) {
+      IndexBuildTest build = new IndexBuildTest();
+      build.fill(1200, 1200);
+      List<Object> answers = build.begin(Operation.UNSTOPPABLE, "{key: {a: 1}, unique: true}");
+      for (int step = 0; step < before; step++) {
+        build.step();
+      }
+      boolean refused = !build.engine.insert("{_id: -1, a: 1100}").errors().isEmpty();
+      build.finish();
+      refusals.add(refused);
+      assertThat(answers)
+          .containsExactly(
+              refused ? new CatalogChanges.Created(1, 2, false) : ErrorCode.DUPLICATE_KEY);
+      assertThat(build.engine.problems()).isEmpty();
+    }
+    assertThat(refusals).hasSize(2);
   }
 
   @Test

@@ -35,7 +35,7 @@ class FilledKeysTest {
     NavigableSet<Integer> wanted = new TreeSet<>();
     random.ints(KEYS, 0, KEYS).forEach(wanted::add);
     long now = 1;
-    int chunks = random.nextInt(1, 8);
+    int chunks = random.nextInt(1, 40);
     // a build that is resumed fills its first chunks again
     for (int chunk = -random.nextInt(3); chunk < chunks; chunk++) {
       for (int writes = random.nextInt(15); writes > 0; writes--) {
@@ -49,7 +49,7 @@ class FilledKeysTest {
       }
       memtable.fill(INDEX, run.build(), now);
       if (random.nextBoolean()) {
-        var unused = memtable.find(INDEX, key(0), now);
+        var unused = memtable.find(INDEX, key(random.nextInt(KEYS)), now);
       }
     }
     long built = now;
