@@ -81,8 +81,8 @@ class SeriesTwinTest {
       }
     }
 
-    void run(int rounds, int mostRows) {
-      insert(mostRows);
+    void run(int rounds, int maxRows) {
+      insert(maxRows);
       for (int round = 0; round < rounds; round++) {
         switch (random.nextInt(7)) {
           case 0 -> addIndex("i" + round);
@@ -145,10 +145,10 @@ class SeriesTwinTest {
       }
     }
 
-    private void insert(int most) {
+    private void insert(int maxRows) {
       String[] rows =
           Stream.generate(measurements::measurement)
-              .limit(random.nextInt(most) + 1L)
+              .limit(random.nextInt(maxRows) + 1L)
               .toArray(String[]::new);
       both.forEach(twin -> twin.engine.insert(rows));
     }

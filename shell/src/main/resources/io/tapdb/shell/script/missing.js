@@ -35,7 +35,7 @@
     return rows[from.length][to.length];
   };
 
-  const mostNames = 3;
+  const maxNames = 3;
   /** The existing names that are probably meant, closest first. */
   const closeNames = (name, names) => {
     const typed = name.toLowerCase();
@@ -48,7 +48,7 @@
       })
       .filter(({ far }) => far <= allowed)
       .sort((a, b) => a.far - b.far || a.one.length - b.one.length);
-    return close.filter(({ far }) => far <= close[0].far + 1).slice(0, mostNames).map(({ one }) => one);
+    return close.filter(({ far }) => far <= close[0].far + 1).slice(0, maxNames).map(({ one }) => one);
   };
 
   const hint = (name, names) => {

@@ -55,8 +55,8 @@ public final class Links {
   }
 
   private long slowness(int from, int to) {
-    long most = link(from, to).slowMicros;
-    return most == 0 ? 0 : random.nextLong(most);
+    long maxMicros = link(from, to).slowMicros;
+    return maxMicros == 0 ? 0 : random.nextLong(maxMicros);
   }
 
   boolean isCut(int from, int to) {
@@ -129,12 +129,12 @@ public final class Links {
   }
 
   private long delay() {
-    long most = faultRates.delayMicros();
+    long maxMicros = faultRates.delayMicros();
     if (random.nextDouble() < faultRates.straying()) {
       coverage.count(Coverage.Event.MESSAGE_DELAYED);
-      most = faultRates.strayMicros();
+      maxMicros = faultRates.strayMicros();
     }
-    return random.nextLong(MIN_MICROS, Math.max(most, MIN_MICROS + 1));
+    return random.nextLong(MIN_MICROS, Math.max(maxMicros, MIN_MICROS + 1));
   }
 
   /** The time after which a silent connection is considered dead. */

@@ -4,7 +4,7 @@ import { count, plural, visible } from "./format.js";
 
 /** @import { Link, Place } from "./links.js" */
 
-const MOST_UNFOLDED = 3;
+const MAX_UNFOLDED = 3;
 
 /**
  * Replaces many links of one kind and condition between one place and places without other links by a single one.
@@ -25,7 +25,7 @@ export function fold(links) {
         : link;
     groups.set(key, [...(groups.get(key) ?? []), link]);
   }
-  return [...groups.values()].flatMap((group) => (group.length > MOST_UNFOLDED ? [folded(group)] : group));
+  return [...groups.values()].flatMap((group) => (group.length > MAX_UNFOLDED ? [folded(group)] : group));
 }
 
 /** @type {(group: Link[]) => Link} */

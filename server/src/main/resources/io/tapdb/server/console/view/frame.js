@@ -43,8 +43,8 @@ export function frame(heard, choices, views, shown, hasPassword) {
 
 const brand = () => h("h1", {}, "TapDB");
 
-/** @type {(heard: Heard, choices: Choices, mostFindings: number) => Child} */
-function banner(heard, choices, mostFindings) {
+/** @type {(heard: Heard, choices: Choices, maxFindings: number) => Child} */
+function banner(heard, choices, maxFindings) {
   const said = verdict(heard);
   /** @param {Finding} finding */
   const item = (finding) =>
@@ -61,7 +61,7 @@ function banner(heard, choices, mostFindings) {
       { "aria-label": "Health" },
       h("div.headline", {}, h("h2", { "aria-live": "polite" }, sign(said.tone), said.headline), note(said.detail)),
       said.findings.length > 0 &&
-        firstOf(choices, "findings", said.findings, mostFindings, (shown) => h("ul", {}, shown.map(item))),
+        firstOf(choices, "findings", said.findings, maxFindings, (shown) => h("ul", {}, shown.map(item))),
     )
   );
 }

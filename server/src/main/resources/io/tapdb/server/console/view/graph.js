@@ -11,7 +11,7 @@ import { h, svg } from "./dom.js";
 const LINE = 16;
 const SMALLEST_SCALE = 0.65;
 const LONGEST_FILTER = 60;
-const MOST_LAYOUTS = 2000;
+const MAX_LAYOUTS = 2000;
 
 const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
 /** @type {Map<string, Layout>} */
@@ -56,7 +56,7 @@ function arrange(links, sideways, room) {
   }));
   const key = JSON.stringify([sideways, boxes, edges], ["from", "to", "width", "height"]);
   const layout = layouts.get(key) ?? (sideways ? layOutSideways : layOut)(boxes, edges);
-  if (layouts.size >= MOST_LAYOUTS) {
+  if (layouts.size >= MAX_LAYOUTS) {
     layouts.clear();
   }
   layouts.set(key, layout);
