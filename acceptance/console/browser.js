@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Headless Chromium, and what the tests do with a page.
 import { chromium } from "playwright-core";
-import { PATIENCE_MILLIS } from "./nodes.js";
+import { TIMEOUT_MILLIS } from "./nodes.js";
 
 export const VIEWS = ["Set", "Last hour", "Replication", "Backups & jobs", "Now"];
 
@@ -23,7 +23,7 @@ export const launch = () =>
 /** A page that adds to `errors` what the browser complains about. */
 export async function newPage(browser, errors) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  page.setDefaultTimeout(PATIENCE_MILLIS);
+  page.setDefaultTimeout(TIMEOUT_MILLIS);
   page.on(
     "console",
     (message) => message.type() === "error" && errors.push(`${message.location().url} ${message.text()}`),

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { MongoClient } from "mongodb";
-import { directory, eventually, killAll, PATIENCE_MILLIS, TestNode, tool } from "./nodes.js";
+import { directory, eventually, killAll, TIMEOUT_MILLIS, TestNode, tool } from "./nodes.js";
 
 export const MARKUP = `<img src=x onerror=alert(1)>"'});&amp;</svg><script>`;
 export const PASSWORD = "pass-word";
@@ -36,7 +36,7 @@ export class LoadedSet {
     await Promise.all(this.members.map((node) => node.start()));
     await this.#initiate(members.map((options, _id) => ({ _id, host: this.members[_id].host, ...options })));
     const address = `root:${PASSWORD}@${first}/?replicaSet=rs0&authSource=admin`;
-    this.client = new MongoClient(`mongodb://${address}`, { serverSelectionTimeoutMS: PATIENCE_MILLIS });
+    this.client = new MongoClient(`mongodb://${address}`, { serverSelectionTimeoutMS: TIMEOUT_MILLIS });
     this.admin = this.client.db("admin");
     this.shop = this.client.db("shop");
     await this.admin.command({ createUser: "nobody", pwd: PASSWORD, roles: [] });

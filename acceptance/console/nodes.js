@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 
-export const PATIENCE_MILLIS = 120_000;
+export const TIMEOUT_MILLIS = 120_000;
 export const directory = mkdtempSync(join(tmpdir(), "tapdb-console-"));
 
 const launcher = process.env.TAPDB_LAUNCHER;
@@ -31,7 +31,7 @@ export const tool = (...words) => promisify(execFile)(launcher, words, { env });
 /** The first result of the probe that is neither false nor an error. */
 export async function eventually(probe) {
   let cause;
-  for (const end = Date.now() + PATIENCE_MILLIS; Date.now() < end; await setTimeout(100)) {
+  for (const end = Date.now() + TIMEOUT_MILLIS; Date.now() < end; await setTimeout(100)) {
     try {
       const result = await probe();
       if (result) {

@@ -92,17 +92,17 @@ final class LinkedChaosRun {
   }
 
   private static List<Workload> workloads(Side a, Side b) {
-    Orders ofA = Side.patiently(() -> new Orders(a));
-    Orders ofB = Side.patiently(() -> new Orders(b));
+    Orders ofA = Side.retrying(() -> new Orders(a));
+    Orders ofB = Side.retrying(() -> new Orders(b));
     return List.of(
         ofA,
         ofB,
-        Side.patiently(() -> new Copies(ofA, ofB)),
-        Side.patiently(() -> new Copies(ofB, ofA)),
+        Side.retrying(() -> new Copies(ofA, ofB)),
+        Side.retrying(() -> new Copies(ofB, ofA)),
         new Clones(ofB, a),
-        Side.patiently(() -> new Accounts(a.client())),
+        Side.retrying(() -> new Accounts(a.client())),
         new RollbackVisibility(a.client()),
-        Side.patiently(() -> new Replica(a, b)));
+        Side.retrying(() -> new Replica(a, b)));
   }
 
   /** Injects faults into both sets until the time is over, or something is wrong. */
@@ -137,7 +137,7 @@ final class LinkedChaosRun {
   private void check(Workload workload, Side a) {
     TapDatabase end = a.client().withReadConcern(TapReadConcern.MAJORITY).database();
     try {
-      Side.patiently(() -> workload.check(end))
+      Side.retrying(() -> workload.check(end))
           .forEach(problem -> problems.add(workload.name() + ": " + problem));
     } catch (IllegalStateException | TapException failed) {
       problems.add(workload.name() + ": " + failed.getMessage());

@@ -16,7 +16,7 @@ import java.util.List;
 /** A running command and what it has printed. */
 final class Terminal {
   /** Enough for Maven to download Spark. */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private final Process process;
   private final Path output;
@@ -47,7 +47,7 @@ final class Terminal {
   }
 
   Terminal awaitText(String wanted) {
-    TestCluster.await(wanted, PATIENCE, () -> !process.isAlive() || text().contains(wanted));
+    TestCluster.await(wanted, TIMEOUT, () -> !process.isAlive() || text().contains(wanted));
     assertThat(text()).contains(wanted);
     return this;
   }
@@ -74,6 +74,6 @@ final class Terminal {
   }
 
   private void awaitEnd() {
-    TestCluster.await("the end of " + output, PATIENCE, () -> !process.isAlive());
+    TestCluster.await("the end of " + output, TIMEOUT, () -> !process.isAlive());
   }
 }

@@ -57,21 +57,21 @@ final class Round {
   /** A close shows only behind what was sent before, of which a node reads 8 MiB ahead. */
   private static final int MAX_PIPELINED_BYTES = 6 << 20;
 
-  private static final int MAX_PATIENCE_MILLIS = 1200;
+  private static final int MAX_TIMEOUT_MILLIS = 1200;
 
-  /** What a client does about requests that outlast its patience, before it disconnects. */
+  /** What a client does about requests that outlast its timeout, before it disconnects. */
   private enum Ending {
     NOTHING,
     MAX_TIME,
     KILL_OP
   }
 
-  private record Plan(int member, Manner manner, Ending ending, int patienceMillis, Drawn drawn) {
+  private record Plan(int member, Manner manner, Ending ending, int timeoutMillis, Drawn drawn) {
     @Override
     public String toString() {
       return String.format(
           "to member %d, %s, %s after %d ms: %s",
-          member, manner, ending, patienceMillis, drawn.recipe());
+          member, manner, ending, timeoutMillis, drawn.recipe());
     }
   }
 
@@ -94,7 +94,7 @@ final class Round {
   /** Returns when all clients have disconnected. */
   void run() {
     Drawn scene = Recipe.draw("SCENE", random, MAX_REQUEST_LENGTH);
-    visit(new Plan(primary, Manner.PLAIN, Ending.NOTHING, MAX_PATIENCE_MILLIS, scene));
+    visit(new Plan(primary, Manner.PLAIN, Ending.NOTHING, MAX_TIMEOUT_MILLIS, scene));
     List<Future<?>> clients = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (int left = random.nextInt(2, MAX_CLIENTS + 1); left > 0; left--) {
@@ -132,7 +132,7 @@ final class Round {
         member,
         new Manner(protocol, reading, connections, copies),
         oneOf(own, Ending.values()),
-        own.nextInt(1, MAX_PATIENCE_MILLIS),
+        own.nextInt(1, MAX_TIMEOUT_MILLIS),
         drawn);
   }
 
@@ -143,13 +143,13 @@ final class Round {
 
   private void visit(Plan plan) {
     Operator member = members.get(plan.member());
-    Duration patience = Duration.ofMillis(plan.patienceMillis());
+    Duration timeout = Duration.ofMillis(plan.timeoutMillis());
     try (Visit visit =
         Visit.begin(member.port(), plan.manner(), plan.drawn().commands(), fields(plan))) {
       begun.add(new Begun(plan.toString(), visit));
       if (plan.manner().reading() == Reading.NEVER) {
-        Delays.inject(patience);
-      } else if (visit.awaitEnd(patience)) {
+        Delays.inject(timeout);
+      } else if (visit.awaitEnd(timeout)) {
         return;
       }
       // of two writes, the second has begun under this load
@@ -172,7 +172,7 @@ final class Round {
   private Doc fields(Plan plan) {
     DocWriter fields = new DocWriter();
     if (plan.ending() == Ending.MAX_TIME) {
-      fields.put("maxTimeMS", plan.patienceMillis());
+      fields.put("maxTimeMS", plan.timeoutMillis());
     }
     if (plan.member() != primary) {
       fields.open("$readPreference").put("mode", "secondary").close();

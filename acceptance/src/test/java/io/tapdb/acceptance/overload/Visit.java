@@ -130,9 +130,9 @@ final class Visit implements AutoCloseable {
   }
 
   /** Waits at most that long until the client has sent and read all that it wants to. */
-  boolean awaitEnd(Duration patience) {
+  boolean awaitEnd(Duration timeout) {
     try {
-      return talking.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return talking.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(stopped);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * get no class loader, thread-local value or interrupt of the program.
  */
 final class GuestThreads {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static final ThreadFactory THREADS =
       Thread.ofPlatform()
@@ -81,7 +81,7 @@ final class GuestThreads {
   static void await(BooleanSupplier condition, Supplier<String> otherwise) {
     long begun = System.nanoTime();
     for (int round = 0; !condition.getAsBoolean(); round++) {
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+      if (System.nanoTime() - begun > TIMEOUT.toNanos()) {
         throw new EmbeddedException("after a minute, " + otherwise.get());
       }
       try {

@@ -26,7 +26,7 @@ public final class Backstop {
   private static final int LOG_SHORT = 7310710;
   private static final int LOG_ENDED = 7310711;
   private static final int LOG_SERVING = 7310712;
-  private static final long PATIENCE_NANOS = 1_000_000_000;
+  private static final long ENDING_TIMEOUT_NANOS = 1_000_000_000;
   private static final long TIGHT_NANOS = 5_000_000_000L;
 
   /** Ending a smaller holder would hurt its client and help nobody. */
@@ -42,7 +42,7 @@ public final class Backstop {
   /** Operations that were told to end. */
   private final List<RunningOperation> ending = new ArrayList<>();
 
-  private long patientUntil;
+  private long endingDeadline;
   private long tightUntil;
 
   /** Holders ended in this shortage; 0 while there is none. */
@@ -87,7 +87,7 @@ public final class Backstop {
       account().tighten(false);
     }
     ending.removeIf(RunningOperation::hasEnded);
-    boolean settled = ending.isEmpty() || node.clock().nanos() - patientUntil > 0;
+    boolean settled = ending.isEmpty() || node.clock().nanos() - endingDeadline > 0;
     act(pressure.sampled(heap.usedBytes(), settled));
   }
 
@@ -117,7 +117,7 @@ public final class Backstop {
     int count = Math.min(Math.max(1, ended), holders.size());
     holders.subList(0, count).forEach(each -> each.end().run());
     ended += count;
-    patientUntil = node.clock().nanos() + PATIENCE_NANOS;
+    endingDeadline = node.clock().nanos() + ENDING_TIMEOUT_NANOS;
   }
 
   private void serve() {

@@ -14,8 +14,8 @@
 
   /** Retries a reconfiguration while the previous one is not committed yet. */
   const whenCommitted = (change) => {
-    const patienceMillis = 30000;
-    const end = Date.now() + patienceMillis;
+    const timeoutMillis = 30000;
+    const end = Date.now() + timeoutMillis;
     for (;;) {
       try {
         return change();

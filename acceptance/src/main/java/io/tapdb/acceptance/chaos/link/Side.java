@@ -43,7 +43,7 @@ public record Side(String name, TestCluster set, TapClient client) {
   }
 
   /** Repeats work that an election or a busy machine has interrupted; it must be idempotent. */
-  public static <T> T patiently(Supplier<T> work) {
+  public static <T> T retrying(Supplier<T> work) {
     long end = System.nanoTime() + CATCHING_UP.toNanos();
     while (true) {
       try {
