@@ -218,17 +218,17 @@ test("a user without rights sees nothing, nor does one without a login", async (
 
 test("after kill -9 of the primary, an open page shows the election within two seconds", async (t) => {
   // The judged page has a clock that only the test moves, so a slow machine cannot use up its two seconds.
-  const underWay = new Set();
+  const inFlight = new Set();
   const judged = await open(secondary, "root", (opened) => {
-    opened.on("request", (request) => underWay.add(request));
-    opened.on("requestfinished", (request) => underWay.delete(request));
-    opened.on("requestfailed", (request) => underWay.delete(request));
+    opened.on("request", (request) => inFlight.add(request));
+    opened.on("requestfinished", (request) => inFlight.delete(request));
+    opened.on("requestfailed", (request) => inFlight.delete(request));
     return opened.clock.pauseAt(Date.now() + 3_600_000);
   });
   const passSeconds = async (seconds) => {
     for (let i = 0; i < seconds; i++) {
       await judged.clock.runFor(1000);
-      await eventually(() => underWay.size === 0);
+      await eventually(() => inFlight.size === 0);
     }
   };
   const measured = await open(secondary, "root");

@@ -36,7 +36,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private final Function<Request, CompletableFuture<Response>> answers;
   private final Consumer<Throwable> failures;
   private Future<?> deadline = CompletableFuture.completedFuture(null);
-  private CompletableFuture<Response> underWay;
+  private CompletableFuture<Response> inFlight;
   private boolean keepAlive;
 
   HttpConnection(
@@ -68,7 +68,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (!(part instanceof HttpRequest request)) {
       return;
     }
-    if (underWay != null) {
+    if (inFlight != null) {
       // a client that pipelines has to send the rest again
       keepAlive = false;
       channel.config().setAutoRead(false);
@@ -80,9 +80,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     // after their last request, clients such as nc close their half and still read the answer
     channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, !keepAlive);
     boolean withBody = !request.method().equals(HttpMethod.HEAD);
-    underWay = answer(request);
+    inFlight = answer(request);
     var unused =
-        underWay.whenCompleteAsync(
+        inFlight.whenCompleteAsync(
             (response, failure) -> {
               if (channel.isActive()) {
                 send(failure == null ? response : failed(failure), withBody);
@@ -137,7 +137,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         .addListener(
             sent -> {
               if (sent.isSuccess() && keepAlive) {
-                underWay = null;
+                inFlight = null;
                 allow(STEP_SECONDS, 0);
               } else {
                 var unused = channel.close();
@@ -149,8 +149,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   public void channelInactive(ChannelHandlerContext context) {
     deadline.cancel(false);
     open.remove(channel);
-    if (underWay != null) {
-      underWay.cancel(false);
+    if (inFlight != null) {
+      inFlight.cancel(false);
     }
   }
 

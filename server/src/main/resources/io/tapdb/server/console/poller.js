@@ -17,7 +17,7 @@ export class Poller {
   /** @type {Map<Endpoint, number>} the tick at which each is asked again */
   #due = new Map();
   /** @type {Set<Endpoint>} */
-  #underWay = new Set();
+  #inFlight = new Set();
   #ticks = 0;
   /** Health and the reason of an event can follow a change of roles by some seconds. */
   #unsettledUntil = 0;
@@ -74,7 +74,7 @@ export class Poller {
   #askDue() {
     for (const [name, seconds] of /** @type {[Endpoint, number][]} */ (Object.entries(this.#wanted()))) {
       const isDue = (this.#due.get(name) ?? 0) <= this.#ticks;
-      if (isDue && !document.hidden && !this.#underWay.has(name) && !this.#isFutile(name)) {
+      if (isDue && !document.hidden && !this.#inFlight.has(name) && !this.#isFutile(name)) {
         this.#due.set(name, this.#ticks + seconds);
         void this.#ask(name);
       }
@@ -85,11 +85,11 @@ export class Poller {
   async #ask(name) {
     const isPulse = name === "status" || name === "login";
     const query = name === "samples" || name === "events" ? `?after=${this.heard.data[name]?.last ?? 0}` : "";
-    this.#underWay.add(name);
+    this.#inFlight.add(name);
     // checking a password takes the node longer than answering
     const timeoutMillis = isPulse && this.heard.data.login ? PULSE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     const reply = await this.#fetch(`api/${name}${query}`, timeoutMillis);
-    this.#underWay.delete(name);
+    this.#inFlight.delete(name);
     if (isPulse && this.heard.gone !== !reply) {
       this.heard.gone = !reply;
       this.#due.clear();

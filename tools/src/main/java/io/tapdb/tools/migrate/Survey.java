@@ -57,7 +57,7 @@ final class Survey {
    * Looks at both sides.
    *
    * @param route without a target for any TapDB
-   * @param move the one that is under way
+   * @param move the move that is in progress
    */
   Survey(Route route, Optional<Move> move, boolean carriesUsers) {
     this.route = route;

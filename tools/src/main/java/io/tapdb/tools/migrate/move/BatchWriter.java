@@ -41,7 +41,7 @@ final class BatchWriter {
   private long position;
   private long lastSplit;
 
-  /** The collection whose write is under way, and so has failed if one does. */
+  /** The collection whose write is in flight, and so has failed if one does. */
   private Carried writing;
 
   BatchWriter(Route route, Lease lease, Alignment alignment, long position) {

@@ -44,7 +44,7 @@ class ShardedCommitsTest {
   }
 
   @Test
-  void aCommitThatIsUnderWayHoldsBackAllAfterItsFirstPart() {
+  void aCommitThatIsInProgressHoldsBackAllAfterItsFirstPart() {
     census = new ShardedCommits.Census(Set.of(ShardedCommits.transactionOf(event(0, 1))), 10);
     commits.pass(List.of(event(1, null), event(3, 1), event(4, null)), 5);
     assertThat(commits.pass(List.of(), 20)).isEqualTo(2);
