@@ -102,7 +102,7 @@ class FromMongoDbTest {
   }
 
   @Test
-  void archivesAndFoldersArriveWithTheirOplog() throws IOException {
+  void archivesAndDirectoriesArriveWithTheirOplog() throws IOException {
     run(old, "shop", BEFORE);
     String from = "--uri=" + old.uri();
     String archive = "--archive=" + directory.resolve("archive");
@@ -111,12 +111,12 @@ class FromMongoDbTest {
     assertThat(documentsAndIndexes(tapdb)).isEqualTo(documentsAndIndexes(old));
 
     // the oplog since the collections were made, and beyond their dump
-    Path folder = directory.resolve("folder");
-    mongo.run("mongodump", from, "--gzip", "--out=" + folder);
+    Path dump = directory.resolve("dump");
+    mongo.run("mongodump", from, "--gzip", "--out=" + dump);
     run(old, "shop", DURING);
     mongo.run("mongodump", from, "--db=local", "--collection=oplog.rs", "--out=" + directory);
-    Files.move(directory.resolve("local/oplog.rs.bson"), folder.resolve("oplog.bson"));
-    tool(0, "restore", tapdb.host(0), "--dir=" + folder, "--drop");
+    Files.move(directory.resolve("local/oplog.rs.bson"), dump.resolve("oplog.bson"));
+    tool(0, "restore", tapdb.host(0), "--dir=" + dump, "--drop");
     assertThat(documentsAndIndexes(tapdb)).isEqualTo(documentsAndIndexes(old));
   }
 

@@ -114,7 +114,7 @@ final class IntoSet {
   }
 
   private Dump dump(Common common) throws IOException {
-    return archive == null ? Dump.folder(common.dir()) : Dump.archive(archive);
+    return archive == null ? Dump.directory(common.dir()) : Dump.archive(archive);
   }
 
   void checkDump(Common common, Terminal terminal) throws IOException {

@@ -37,7 +37,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "the backup directory, or a folder of mongodump")
+      description = "the backup directory, or a directory of mongodump")
   private Path dir;
 
   @Option(

@@ -25,12 +25,12 @@ public interface Dump extends Closeable {
 
   /** Whether a directory has the files of a dump, or of one of its databases. */
   static boolean isIn(Path directory) {
-    return Folder.hasDump(directory);
+    return DumpDirectory.hasDump(directory);
   }
 
   /** Reads the definitions in a directory. */
-  static Dump folder(Path directory) throws IOException {
-    return new Folder(directory);
+  static Dump directory(Path directory) throws IOException {
+    return new DumpDirectory(directory);
   }
 
   /** Reads the definitions in an archive; {@code -} is the standard input. */

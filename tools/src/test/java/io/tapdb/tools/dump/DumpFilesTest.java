@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Folders and archives are read whole, or not without a word. */
+/** Directories and archives are read whole, or not without a word. */
 class DumpFilesTest {
   @TempDir Path directory;
 
@@ -73,25 +73,25 @@ class DumpFilesTest {
         .with("d+.oplog", "{}", "{_id: 3}")
         .with("d+.$admin.system.users", "", "{_id: 4}")
         .oplog("{_id: 5}")
-        .folder(directory);
+        .directory(directory);
     String ofDatabase = "admin.system.users=4, d+.a/b c=1, d+.long=2, d+.oplog=3}";
 
-    assertThat(read(Dump.folder(directory))).isEqualTo("{.oplog=5, " + ofDatabase);
-    assertThat(read(Dump.folder(directory.resolve("d+")))).isEqualTo("{" + ofDatabase);
+    assertThat(read(Dump.directory(directory))).isEqualTo("{.oplog=5, " + ofDatabase);
+    assertThat(read(Dump.directory(directory.resolve("d+")))).isEqualTo("{" + ofDatabase);
   }
 
   @Test
   void filesThatAreShortDoubledOrMissingAreNamed() throws IOException {
-    Path file = new Dumps().with("d.a", "{}", "{_id: 1}").folder(directory).resolve("d/a.bson");
+    Path file = new Dumps().with("d.a", "{}", "{_id: 1}").directory(directory).resolve("d/a.bson");
     byte[] whole = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-    assertThatThrownBy(() -> read(Dump.folder(directory)))
+    assertThatThrownBy(() -> read(Dump.directory(directory)))
         .hasMessageContaining("a.bson is cut off");
     Path zipped = Files.write(directory.resolve("d/a.bson.gz"), Dumps.zipped(whole));
-    assertThatThrownBy(() -> read(Dump.folder(directory))).hasMessageContaining("without .gz");
+    assertThatThrownBy(() -> read(Dump.directory(directory))).hasMessageContaining("without .gz");
     Files.delete(file);
-    assertThat(read(Dump.folder(directory))).isEqualTo("{d.a=1}");
+    assertThat(read(Dump.directory(directory))).isEqualTo("{d.a=1}");
     Files.delete(zipped);
-    assertThatThrownBy(() -> read(Dump.folder(directory))).hasMessageContaining("a.bson");
+    assertThatThrownBy(() -> read(Dump.directory(directory))).hasMessageContaining("a.bson");
   }
 }

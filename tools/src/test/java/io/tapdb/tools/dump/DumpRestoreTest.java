@@ -69,7 +69,7 @@ class DumpRestoreTest {
             "{}",
             "{_id: 'test.bad', db: 'test'}",
             "{_id: 'test.r', role: 'r', db: 'test', privileges: [], roles: []}")
-        .folder(directory);
+        .directory(directory);
     String[] named = {
       "\"test.a\": the index hay: ", "\"test.odd\": ", "\"a?b.c\": ", "the role test.bad: "
     };
@@ -89,7 +89,7 @@ class DumpRestoreTest {
 
   @Test
   void documentsAndIndexesThatFailAreNamedAndTheRestArrives() throws IOException {
-    new Dumps().with("test.b", UNIQUE, "{_id: 2}", "{_id: 2}", "{_id: 1}").folder(directory);
+    new Dumps().with("test.b", UNIQUE, "{_id: 2}", "{_id: 2}", "{_id: 1}").directory(directory);
 
     assertThat(Tool.fails(1, "restore", uri, "--dir", directory))
         .contains("\"test.b\" lacks a document: _id 2: E11000", "\"test.b\" lacks the index u: ");
@@ -104,7 +104,7 @@ class DumpRestoreTest {
         .with("test.icu", "{options: {collation: {locale: 'en', version: '69.1'}}}")
         .with("test.c", "{}", "{_id: 1, v: 1}")
         .with("test.ttl", "{indexes: [{key: {t: 1}, name: 't', expireAfterSeconds: 1}]}")
-        .folder(directory);
+        .directory(directory);
 
     assertThat(Tool.fails(2, "restore", uri, "--dir", directory, "--query", "{}"))
         .contains("--query does not go with a dump");
@@ -126,7 +126,7 @@ class DumpRestoreTest {
             "{op: 'd', ns: 'test.d', o: {_id: 2}}",
             "{op: 'c', ns: 'old.$cmd', o: {drop: 'gone'}}",
             "{op: 'i', ns: 'old.system.views', o: {_id: 'old.view', viewOn: 'd', pipeline: []}}")
-        .folder(directory);
+        .directory(directory);
 
     Tool.ok("restore", uri, "--dir", directory, "--ns", "old", "--as", "test");
     assertThat(documents("view")).isEqualTo("[{_id: 1, u: 0}, {_id: 2, u: 1}]");

@@ -38,7 +38,7 @@ final class Dumps {
     return with(".oplog", "", entries);
   }
 
-  Path folder(Path root) throws IOException {
+  Path directory(Path root) throws IOException {
     for (Part part : parts) {
       Path database = Files.createDirectories(root.resolve(part.name().database()));
       ByteArrayOutputStream documents = new ByteArrayOutputStream();

@@ -31,7 +31,7 @@ import java.util.zip.ZipException;
  * A dump as files: {@code DATABASE/NAME.metadata.json}, {@code DATABASE/NAME.bson} and {@code
  * oplog.bson}, each perhaps with {@code .gz}. Names of collections are URL-encoded.
  */
-final class Folder implements Dump {
+final class DumpDirectory implements Dump {
   private static final String METADATA = ".metadata.json";
   private static final String DOCUMENTS = ".bson";
 
@@ -42,16 +42,17 @@ final class Folder implements Dump {
   private final Map<Namespace, Path> streams = new LinkedHashMap<>();
   private final Path oplog;
 
-  Folder(Path root) throws IOException {
+  DumpDirectory(Path root) throws IOException {
     Map<String, Path> documents = files(root, DOCUMENTS);
     boolean isDatabase =
         !files(root, METADATA).isEmpty()
             || !Set.of(OPLOG.collection()).containsAll(documents.keySet());
-    List<Path> databases = entries(root).stream().filter(Folder::hasFiles).toList();
+    List<Path> databases = entries(root).stream().filter(DumpDirectory::hasFiles).toList();
     if (isDatabase && !databases.isEmpty()) {
       throw new IOException(
           root
-              + " has both files of collections and folders of databases; move the files into the folder of their database");
+              + " has both files of collections and directories of databases;"
+              + " move the files into the directory of their database");
     }
     oplog = isDatabase ? null : documents.get(OPLOG.collection());
     for (Path each : isDatabase ? List.of(root) : entries(root)) {
@@ -127,7 +128,7 @@ final class Folder implements Dump {
             file.getValue()
                 + " is the second file with "
                 + name
-                + "; restore one database's folder at a time");
+                + "; restore one database's directory at a time");
       }
     }
   }
