@@ -198,7 +198,7 @@ test("the commands mend what they say, whatever the names", async () => {
   await eventually(async () => !(await set.hasStoppedLink()));
 });
 
-test("a user without rights sees nothing, nor does one without a login", async () => {
+test("a user without privileges sees nothing, nor does one without a login", async () => {
   const replies = [];
   const other = await open(primary, "nobody", (opened) =>
     opened.on("response", (response) => /api\/(?!login)/.test(response.url()) && replies.push(response.json())),

@@ -133,7 +133,7 @@ final class SecuredSitesTest {
   }
 
   @Test
-  void aUserWithoutRightsSeesNothing() throws IOException {
+  void aUserWithoutPrivilegesSeesNothing() throws IOException {
     run("admin", "{createUser: 'none', pwd: 'p', roles: []}");
     for (String name :
         List.of(

@@ -180,7 +180,7 @@ final class Survey {
             "",
             "the "
                 + name
-                + " has rights on what moves, but moves only with --ns "
+                + " has privileges on what moves, but moves only with --ns "
                 + text(stored, "db"));
       }
       return;
