@@ -38,10 +38,10 @@ public final class OldDriver {
     }
   }
 
-  private static void trust(Path authority) throws IOException, GeneralSecurityException {
+  private static void trust(Path caFile) throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
-    try (InputStream pem = Files.newInputStream(authority)) {
+    try (InputStream pem = Files.newInputStream(caFile)) {
       store.setCertificateEntry(
           "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
     }

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  *   <li>{@code authMechanism}: {@code SCRAM-SHA-256}, {@code SCRAM-SHA-1} or {@code MONGODB-X509}
  *       [the stronger SCRAM mechanism that the user has]
  *   <li>{@code tls}, or {@code ssl}: encrypt connections [true if another TLS option is given]
- *   <li>{@code tlsCAFile}: PEM file with the authorities to trust [those of the JVM]
+ *   <li>{@code tlsCAFile}: PEM file with the CAs to trust [those of the JVM]
  *   <li>{@code tlsCertificateKeyFile}, {@code tlsCertificateKeyFilePassword}: PEM file with the
  *       client's certificate and key, and the key's password [none]
  *   <li>{@code tlsAllowInvalidHostnames}: accept a certificate for another host [false]

@@ -26,14 +26,14 @@ class AlertsTest {
   private static final String ANY = ".+";
 
   @TempDir Path directory;
-  private TestCa authority;
+  private TestCa ca;
   private Release release;
   private Client client;
   private Alerts alerts;
 
   @Test
   void eachAlertFiresInItsFault(Packages packages) throws Exception {
-    authority = TestCa.create(directory, "authority");
+    ca = TestCa.create(directory, "ca");
     try (Release installed = new Release(packages, directory)) {
       release = installed;
       install();
@@ -57,7 +57,7 @@ class AlertsTest {
   private void install() throws Exception {
     release.set(
         "settleSeconds=0,tls.existingSecret=own,extraArgs[1]=--setParameter=enableTestCommands=true");
-    release.volumes.put("own/ca.crt", Files.readString(authority.file()));
+    release.volumes.put("own/ca.crt", Files.readString(ca.file()));
     issueCertificate(365);
     // the machine's own disk may be nearly full
     for (int ordinal = 0; ordinal < 3; ordinal++) {
@@ -160,8 +160,7 @@ class AlertsTest {
 
   private void issueCertificate(int days) throws IOException {
     TestCa.Issued issued =
-        authority
-            .request("CN=db")
+        ca.request("CN=db")
             .hosts("*.db-tapdb.shop.svc.cluster.local")
             .expiresIn(Duration.ofDays(days))
             .issue("member");

@@ -22,16 +22,16 @@ final class Client implements AutoCloseable {
   /**
    * Starts the application.
    *
-   * @param authority the certificate that it trusts, in PEM
+   * @param caCertificate the certificate that it trusts, in PEM
    * @param nameCache how long its JVM remembers an address
    */
-  Client(Release release, String authority, Duration nameCache) throws Exception {
+  Client(Release release, String caCertificate, Duration nameCache) throws Exception {
     this.release = release;
     Path home = release.programs.home();
     KeyStore trusted = KeyStore.getInstance("JKS");
     trusted.load(null, null);
     Path store = home.resolve("trusted.jks");
-    try (var in = Files.newInputStream(Files.writeString(home.resolve("ca.crt"), authority));
+    try (var in = Files.newInputStream(Files.writeString(home.resolve("ca.crt"), caCertificate));
         var out = Files.newOutputStream(store)) {
       trusted.setCertificateEntry(
           "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));

@@ -24,10 +24,10 @@ final class ControlPlane implements AutoCloseable {
   }
 
   void start() throws IOException {
-    TestCa authority = TestCa.create(programs.home(), "ca");
-    authority.issue("server", "CN=localhost");
-    authority.issue("admin", "CN=admin,O=system:masters");
-    authority.request("CN=accounts").algorithm("RSA").issue("accounts");
+    TestCa ca = TestCa.create(programs.home(), "ca");
+    ca.issue("server", "CN=localhost");
+    ca.issue("admin", "CN=admin,O=system:masters");
+    ca.request("CN=accounts").algorithm("RSA").issue("accounts");
     String etcd = "http://127.0.0.1:" + Ports.next();
     String peer = "http://127.0.0.1:" + Ports.next();
     int port = Ports.next();

@@ -118,14 +118,14 @@ final class Release implements AutoCloseable {
         volumes.get(endpoint.at("basicAuth/username"))
             + ":"
             + volumes.get(endpoint.at("basicAuth/password"));
-    Path authority = programs.home().resolve("scrape.crt");
-    Files.writeString(authority, volumes.get(endpoint.at("tlsConfig/ca/secret")));
+    Path caFile = programs.home().resolve("scrape.crt");
+    Files.writeString(caFile, volumes.get(endpoint.at("tlsConfig/ca/secret")));
     return network.curl(
         endpoint.text("scheme") + "://" + server + endpoint.text("path"),
         "--resolve",
         server + ":" + pod.address,
         "--cacert",
-        authority.toString(),
+        caFile.toString(),
         "--user",
         login,
         "--max-time",

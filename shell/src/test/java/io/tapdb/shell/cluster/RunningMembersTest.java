@@ -74,7 +74,7 @@ class RunningMembersTest {
 
   @Test
   void aMemberThatDemandsTlsIsNotDown() throws Exception {
-    TestCa ca = TestCa.create(directory, "authority");
+    TestCa ca = TestCa.create(directory, "ca");
     String key = ca.issue("member", "CN=localhost").file().toString();
     int port =
         start(

@@ -21,9 +21,9 @@ final class PemOptions {
 
   /** The context for the files of a URI, if it names any. */
   static Optional<SSLContext> of(String uri) {
-    Optional<Path> authority = option(uri, "tlsCAFile").map(Path::of);
+    Optional<Path> caFile = option(uri, "tlsCAFile").map(Path::of);
     Optional<Path> own = option(uri, "tlsCertificateKeyFile").map(Path::of);
-    if (authority.isEmpty() && own.isEmpty()) {
+    if (caFile.isEmpty() && own.isEmpty()) {
       return Optional.empty();
     }
     try {
@@ -33,9 +33,7 @@ final class PemOptions {
           own.isEmpty()
               ? null
               : new KeyManager[] {KeyedCertificate.read(own.get(), password).keyManager()},
-          authority.isEmpty()
-              ? null
-              : new TrustManager[] {Trust.of(Pem.certificates(authority.get()))},
+          caFile.isEmpty() ? null : new TrustManager[] {Trust.of(Pem.certificates(caFile.get()))},
           null);
       return Optional.of(context);
     } catch (IOException | GeneralSecurityException unusable) {
