@@ -39,7 +39,7 @@ final class NodeSites {
     this.api = new ConsoleApi(logins);
   }
 
-  /** That of {@code --metricsPort}. */
+  /** The site of {@code --metricsPort}. */
   Site onlyMetrics() {
     return new Site(
         Map.of(),
@@ -47,7 +47,7 @@ final class NodeSites {
             request.path().startsWith(METRICS) ? metrics.answer(request) : Response.notFound());
   }
 
-  /** That of {@code --httpPort}. */
+  /** The site of {@code --httpPort}. */
   Site whole() {
     return new Site(Map.of("/live", () -> true, "/ready", node::isReady), this::page);
   }

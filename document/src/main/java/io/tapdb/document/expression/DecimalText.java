@@ -6,7 +6,7 @@ import java.math.BigInteger;
 
 /** Reads decimal numbers in linear time; {@link BigDecimal} takes quadratic time for long ones. */
 final class DecimalText {
-  /** Those of a 128-bit decimal. */
+  /** The significant digits of a 128-bit decimal. */
   private static final int KEPT_DIGITS = 34;
 
   private DecimalText() {}

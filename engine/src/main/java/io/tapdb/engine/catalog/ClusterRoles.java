@@ -19,7 +19,7 @@ import java.util.UUID;
  * it changes in order with the data, on all members, and rolls back with them.
  */
 public final class ClusterRoles {
-  /** Those of a set that has never taken part. */
+  /** The roles of a set that has never taken part. */
   static final ClusterRoles NONE = new ClusterRoles(new TreeMap<>(), new TreeSet<>(), false, 0);
 
   /** The key of the row; shorter than that of any collection or view. */

@@ -31,7 +31,7 @@ public final class Block {
   private final long[] times;
   private final long[] recordIds;
 
-  /** That of the row that was read last. */
+  /** The template of the row that was read last. */
   private RowTemplate template;
 
   /**

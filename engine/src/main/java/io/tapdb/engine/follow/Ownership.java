@@ -32,7 +32,7 @@ final class Ownership {
 
   private Set<Integer> sources;
 
-  /** That of a source, or of a clone if {@code declared} is null. */
+  /** The ownership of a source, or of a clone if {@code declared} is null. */
   Ownership(TargetCollection target, CollectionLink declared, LinkRow row) {
     this.target = target;
     this.row = row;

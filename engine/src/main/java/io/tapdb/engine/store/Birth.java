@@ -9,7 +9,7 @@ package io.tapdb.engine.store;
 public final class Birth {
   private Birth() {}
 
-  /** That of a document which the source with that number, above 0, inserts now. */
+  /** The birth of a document which the source with that number, above 0, inserts now. */
   public static long bySource(int source) {
     return (long) source << Integer.SIZE;
   }

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /** A rewrite of tables that a stable store does in the background on request. Thread-safe. */
 public interface Compaction {
-  /** That of a store that keeps nothing that is deleted. */
+  /** The compaction of a store that keeps nothing that is deleted. */
   Compaction NEEDLESS =
       new Compaction() {
         @Override

@@ -224,7 +224,7 @@ final class HeapMember implements DirectPeers.Party {
     up = true;
   }
 
-  /** That of a node alone, but with a rollback id. */
+  /** The membership of a node alone, but with a rollback id. */
   private Membership membership() {
     StandaloneMembership alone = new StandaloneMembership(new ObjectId(1, 1), "");
     return (Membership)

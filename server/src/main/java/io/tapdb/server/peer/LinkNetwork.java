@@ -32,7 +32,7 @@ public final class LinkNetwork implements OtherSets, AutoCloseable {
   /** Knows the stored credentials. */
   @FunctionalInterface
   public interface Ways {
-    /** Those of a node that must not connect to other sets. */
+    /** The ways of a node that must not connect to other sets. */
     Ways NONE =
         route -> {
           throw new TapdbException(ErrorCode.ILLEGAL_OPERATION, "this node reaches no other set");

@@ -85,7 +85,7 @@ class ConfigFileTest {
       #replication:
       """;
 
-  /** Those of the packages for Red Hat, with sections that somebody began to fill. */
+  /** The settings of the packages for Red Hat, with sections that somebody began to fill. */
   private static final String OF_RED_HAT =
       """
       systemLog:

@@ -20,7 +20,7 @@ final class ConsoleAddress {
 
   private ConsoleAddress() {}
 
-  /** That of its newest start; empty if that had none, or the log has been rotated since. */
+  /** The address at the node's last start; empty if it had none, or the log was rotated since. */
   static Optional<URI> in(Path log) {
     // any bytes are valid in this charset, also those of a line that a crash has cut
     try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {

@@ -14,7 +14,7 @@ import org.bson.BsonNull;
 record KeyFields(List<String> names) {
   static final KeyFields NONE = new KeyFields(List.of());
 
-  /** Those of a collection as {@code listCollections} shows it. */
+  /** The key fields of a collection as {@code listCollections} shows it. */
   static KeyFields of(BsonDocument listed) {
     BsonDocument series =
         listed.getDocument("options").getDocument("timeseries", new BsonDocument());

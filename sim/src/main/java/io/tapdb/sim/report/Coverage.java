@@ -111,7 +111,7 @@ public final class Coverage {
     return counts.getOrDefault(event, 0L);
   }
 
-  /** Those of these kinds that have not happened once. */
+  /** The kinds among these that have not happened once. */
   public List<Event> missing(Set<Event> kinds) {
     return kinds.stream().filter(event -> of(event) == 0).sorted().toList();
   }

@@ -40,7 +40,7 @@ public record Listed(Namespace namespace, Doc options) {
         : definition;
   }
 
-  /** Those of its listed indexes that do not come with the collection. */
+  /** The listed indexes that do not come with the collection. */
   public List<Doc> secondary(List<Doc> indexes) {
     return indexes.stream()
         .filter(index -> !index.get("name").string().equals("_id_") && !index.has("clustered"))

@@ -77,7 +77,7 @@ public final class Readers {
     }
   }
 
-  /** Those of a collection. */
+  /** The readers of a collection. */
   public List<Reader> of(Namespace collection) {
     return Endpoint.documents(report.get("readers")).stream()
         .filter(row -> row.get("ns").string().equals(collection.toString()))

@@ -67,7 +67,7 @@ public final class RocksStableStore implements StableStore {
   /** Of each table flushed since the start. */
   private final Map<Integer, FlushFiles.End> ends = new HashMap<>();
 
-  /** Those of the current state; null while it changes. */
+  /** The dead ranges of the current state; null while it changes. */
   private volatile DeadRanges dead = new DeadRanges();
 
   private volatile OpTime flushed;

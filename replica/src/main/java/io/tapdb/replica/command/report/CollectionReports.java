@@ -88,7 +88,7 @@ public record CollectionReports(
     return Arguments.part("$collStats.storageStats", scale, Set.of("scale")).scale();
   }
 
-  /** Those of collections that are computed, such as the oplog, are not counted. */
+  /** Scans of collections that are computed, such as the oplog, are not counted. */
   private Doc scans(ReportRequest request) {
     Namespace namespace = request.collection();
     if (VirtualCollections.has(namespace) || namespace.isViewList()) {

@@ -52,7 +52,7 @@ public record Listing(Side side, Scope scope) {
     return databases.stream().flatMap(each -> everythingIn(each, scope::has).stream()).toList();
   }
 
-  /** Those of a database with chosen names, in the scope or not. */
+  /** The collections and views of a database with chosen names, in the scope or not. */
   public List<Shape> everythingIn(String database, Predicate<Namespace> chosen) {
     return collections(side, database, Doc.EMPTY).stream()
         .filter(each -> chosen.test(each.name()))

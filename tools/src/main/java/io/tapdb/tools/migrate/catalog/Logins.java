@@ -39,7 +39,7 @@ public final class Logins {
     present = read(target);
   }
 
-  /** Those of one side, by names such as {@code user shop.ann}. */
+  /** The users and roles of one side, by names such as {@code user shop.ann}. */
   public static Map<String, Doc> read(Side side) {
     Map<String, Doc> all = new TreeMap<>();
     try {

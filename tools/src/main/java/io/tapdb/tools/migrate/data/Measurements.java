@@ -37,7 +37,7 @@ public final class Measurements {
   private final String timeField;
   private final String metaField;
 
-  /** Those of a pair of time series. */
+  /** The measurements of a pair of time series. */
   public Measurements(Pair pair) {
     this.pair = pair;
     timeField = pair.shape().timeField();

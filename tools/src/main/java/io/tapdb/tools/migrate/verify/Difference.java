@@ -31,7 +31,7 @@ public record Difference(String namespace, String kind, String text) {
         : new Difference(name.toString(), "changed", document + " differs");
   }
 
-  /** Those of definitions, from new listings of both sides. */
+  /** The differences in definitions, from new listings of both sides. */
   public static List<Difference> ofDefinitions(Route route, boolean hasEnded) {
     Set<String> databases = route.atOrigin().databases();
     Map<Namespace, Shape> present = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ public record Difference(String namespace, String kind, String text) {
     return found;
   }
 
-  /** Those of users and roles; with a move, of the ones that it may change. */
+  /** The differences in users and roles; with a move, of the ones that it may change. */
   public static List<Difference> ofLogins(Route route, Optional<Move> move) {
     Logins logins = route.logins();
     return logins
