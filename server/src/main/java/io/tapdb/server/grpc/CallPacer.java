@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2CodecUtil;
-import io.tapdb.server.port.Turns;
+import io.tapdb.server.port.SocketPacer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -21,7 +21,7 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
   /** A frame begins with the length of what follows its header, in so many bytes. */
   private static final int LENGTH_BYTES = 3;
 
-  private final Turns turns;
+  private final SocketPacer socketPacer;
   private final Runnable onChange;
   private final Queue<ByteBuf> held = new ArrayDeque<>(0);
 
@@ -38,8 +38,8 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
    *
    * @param onChange called when {@link #holdsBytes} may have changed
    */
-  CallPacer(Turns turns, Runnable onChange) {
-    this.turns = turns;
+  CallPacer(SocketPacer socketPacer, Runnable onChange) {
+    this.socketPacer = socketPacer;
     this.onChange = onChange;
   }
 
@@ -57,9 +57,9 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
     }
     for (int slice = nextSlice(bytes); slice < bytes.readableBytes(); slice = nextSlice(bytes)) {
       context.fireChannelRead(bytes.readRetainedSlice(slice));
-      if (!turns.mayGoOn()) {
+      if (!socketPacer.mayGoOn()) {
         held.add(bytes);
-        turns.inNextTurn(() -> passOneSlice(context));
+        socketPacer.inNextTurn(() -> passOneSlice(context));
         onChange.run();
         return;
       }
@@ -103,7 +103,7 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
     }
     context.fireChannelRead(slice);
     if (holdsBytes()) {
-      turns.inNextTurn(() -> passOneSlice(context));
+      socketPacer.inNextTurn(() -> passOneSlice(context));
     } else {
       context.fireChannelReadComplete();
       onChange.run();

@@ -34,13 +34,13 @@ record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
               parsing.end();
             }
           });
-    } else if (caller.turns().mayStart()) {
+    } else if (caller.pacer().mayStart()) {
       work.run();
     } else {
       int bytes = request.getSerializedSize();
       memory.countReceived(bytes);
       caller
-          .turns()
+          .pacer()
           .inNextTurn(
               () -> {
                 memory.countReceived(-bytes);

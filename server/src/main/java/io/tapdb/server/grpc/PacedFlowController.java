@@ -60,7 +60,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     this.wholeConnection = connection.connectionStream();
     this.usual = connection.local().flowController();
     this.key = connection.newKey();
-    this.pacer = new CallPacer(caller.turns(), this::pauseOrResume);
+    this.pacer = new CallPacer(caller.pacer(), this::pauseOrResume);
   }
 
   /** Replaces the flow controller of a connection that gRPC serves. */
@@ -78,7 +78,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   private final class ReadGate extends ChannelDuplexHandler {
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-      caller.turns().endOfReading();
+      caller.pacer().endOfReading();
       context.fireChannelReadComplete();
     }
 

@@ -8,16 +8,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The sockets of one event loop that wait for their {@link Turns}. Together they get the time of
- * one turn in each round of the loop, so a single request waits no longer behind a thousand of them
- * than behind one. Confined to that loop.
+ * The sockets of one event loop that wait for their turn ({@link SocketPacer}). Together they get
+ * the time of one turn in each round of the loop, so a single request waits no longer behind a
+ * thousand of them than behind one. Confined to that loop.
  */
 final class BusySockets {
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
   private final EventLoop loop;
   private final LongSupplier nanos;
-  private final Queue<Turns> waiting = new ArrayDeque<>();
+  private final Queue<SocketPacer> waiting = new ArrayDeque<>();
   private boolean scheduled;
 
   BusySockets(EventLoop loop, LongSupplier nanos) {
@@ -38,7 +38,7 @@ final class BusySockets {
     return waiting.isEmpty();
   }
 
-  void add(Turns socket) {
+  void add(SocketPacer socket) {
     waiting.add(socket);
     schedule();
   }

@@ -33,7 +33,7 @@ public final class Caller {
   private final Channel channel;
   private final Admission admission;
   private final ConnectionMemory memory;
-  private final Turns turns;
+  private final SocketPacer pacer;
   private final String remote;
   private final String local;
   private volatile boolean encrypted;
@@ -45,7 +45,7 @@ public final class Caller {
   private Caller(
       Channel channel, Admission admission, ConnectionAccount account, BusySockets busy) {
     this.memory = new ConnectionMemory(channel, account);
-    this.turns = new Turns(busy);
+    this.pacer = new SocketPacer(busy);
     this.channel = channel;
     this.admission = admission;
     this.remote = PortListener.address(channel.remoteAddress());
@@ -78,8 +78,8 @@ public final class Caller {
     return memory;
   }
 
-  public Turns turns() {
-    return turns;
+  public SocketPacer pacer() {
+    return pacer;
   }
 
   /** Its address and port. */

@@ -89,7 +89,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext from) {
-    caller.turns().endOfReading();
+    caller.pacer().endOfReading();
     from.fireChannelReadComplete();
   }
 
@@ -127,10 +127,10 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     if (awaitsTurn || (following == null && inbox.bytes() == 0)) {
       return false;
     }
-    awaitsTurn = !caller.turns().mayStart();
+    awaitsTurn = !caller.pacer().mayStart();
     if (awaitsTurn) {
       caller
-          .turns()
+          .pacer()
           .inNextTurn(
               () -> {
                 awaitsTurn = false;

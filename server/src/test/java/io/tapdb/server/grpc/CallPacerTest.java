@@ -28,7 +28,7 @@ class CallPacerTest {
 
   @BeforeEach
   void connect() {
-    pacer = new CallPacer(clock.callerAt(socket).turns(), () -> holding.add(pacer.holdsBytes()));
+    pacer = new CallPacer(clock.callerAt(socket).pacer(), () -> holding.add(pacer.holdsBytes()));
     socket.pipeline().addLast(pacer);
     socket.pipeline().fireChannelRead(Http2CodecUtil.connectionPrefaceBuf());
     socket.pipeline().addLast(new Http2());

@@ -21,15 +21,15 @@ class BusySocketsTest {
       new BusySockets(loop.eventLoop(), () -> TimeUnit.MILLISECONDS.toNanos(served.size()));
 
   private void pipeline(int socket) {
-    Turns turns = new Turns(busy);
+    SocketPacer pacer = new SocketPacer(busy);
     for (int i = 0; i < REQUESTS; i++) {
-      if (turns.mayStart()) {
+      if (pacer.mayStart()) {
         serve(socket);
       } else {
-        turns.inNextTurn(() -> serve(socket));
+        pacer.inNextTurn(() -> serve(socket));
       }
     }
-    turns.endOfReading();
+    pacer.endOfReading();
   }
 
   private void serve(int socket) {

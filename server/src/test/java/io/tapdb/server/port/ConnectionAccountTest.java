@@ -283,18 +283,18 @@ class ConnectionAccountTest {
 
   @Test
   void requestsThatComeOneByOneNeverWaitForATurn() {
-    Turns turns = new Socket().caller.turns();
+    SocketPacer pacer = new Socket().caller.pacer();
     for (int i = 0; i < 100; i++) {
       account.pass(Duration.ofSeconds(1));
-      assertThat(turns.mayStart()).isTrue();
-      turns.endOfReading();
+      assertThat(pacer.mayStart()).isTrue();
+      pacer.endOfReading();
     }
   }
 
   @Test
   void pipelinedRequestsTakeTurnsWithOtherSockets() {
     Socket client = new Socket();
-    Turns turns = client.caller.turns();
+    SocketPacer pacer = client.caller.pacer();
     List<Integer> done = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       int number = i;
@@ -303,10 +303,10 @@ class ConnectionAccountTest {
             account.pass(Duration.ofMillis(3));
             done.add(number);
           };
-      if (turns.mayStart()) {
+      if (pacer.mayStart()) {
         request.run();
       } else {
-        turns.inNextTurn(request);
+        pacer.inNextTurn(request);
       }
     }
     assertThat(done).hasSizeLessThan(10);

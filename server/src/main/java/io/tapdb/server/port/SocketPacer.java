@@ -9,7 +9,7 @@ import java.util.Queue;
  * milliseconds, or after a few requests if others wait already, the rest of its work waits among
  * the {@link BusySockets}. Confined to that loop.
  */
-public final class Turns {
+public final class SocketPacer {
   private static final int REQUESTS_PER_CLOCK_READING = 4;
 
   private final BusySockets busy;
@@ -19,7 +19,7 @@ public final class Turns {
   private boolean timed;
   private long endNanos;
 
-  Turns(BusySockets busy) {
+  SocketPacer(BusySockets busy) {
     this.busy = busy;
   }
 
