@@ -60,9 +60,18 @@ public final class Alternation {
 
   /** The values of one side divided by those of another, round by round. */
   public PairedRatio ratio(String side, String comparedWith) {
+    return ratio(values.get(side), values.get(comparedWith));
+  }
+
+  /** The values of a side divided by its own in other turns, round by round. */
+  public PairedRatio ratioTo(Alternation other, String side) {
+    return ratio(values.get(side), other.values.get(side));
+  }
+
+  private static PairedRatio ratio(List<Double> dividends, List<Double> divisors) {
     PairedRatio ratio = new PairedRatio();
-    for (int round = 0; round < values.get(side).size(); round++) {
-      ratio.add(values.get(side).get(round), values.get(comparedWith).get(round));
+    for (int round = 0; round < dividends.size(); round++) {
+      ratio.add(dividends.get(round), divisors.get(round));
     }
     return ratio;
   }

@@ -79,6 +79,28 @@ public final class ThreadLoop {
     return LoadResult.of(name, latencies, span.value());
   }
 
+  /**
+   * Runs the operation for the given time, but at least once in each thread, and measures until the
+   * last one has ended, so that operations may be slow compared with that time.
+   *
+   * @throws IllegalStateException if an operation fails
+   */
+  public LoadResult atLeast(String name, ClosedLoop.Seconds span, Operation operation)
+      throws InterruptedException {
+    AtomicLong longest = new AtomicLong();
+    Histogram latencies =
+        run(
+            name,
+            span.nanos(),
+            (histogram, failure, begun) -> {
+              do {
+                histogram.recordValue(timed(operation));
+              } while (failure.get() == null && System.nanoTime() - begun < span.nanos());
+              longest.accumulateAndGet(System.nanoTime() - begun, Math::max);
+            });
+    return LoadResult.of(name, latencies, longest.get() / 1e9);
+  }
+
   private static long timed(Operation operation) throws Exception {
     long start = System.nanoTime();
     operation.run();

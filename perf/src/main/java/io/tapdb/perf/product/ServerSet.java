@@ -4,25 +4,33 @@ package io.tapdb.perf.product;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoDatabase;
 import io.tapdb.perf.node.ChildProcess;
 import io.tapdb.perf.set.Ports;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.bson.BsonTimestamp;
 import org.bson.Document;
 
 /** A replica set of either product, as local processes with a client of MongoDB's driver. */
 public final class ServerSet implements AutoCloseable {
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+
   private final Product product;
   private final Path directory;
   private final List<String> options;
   private final List<ChildProcess> members = new CopyOnWriteArrayList<>();
+  private final Map<Integer, MongoClient> directClients = new ConcurrentHashMap<>();
   private MongoClient client;
 
   private ServerSet(Product product, Path directory, List<String> options) {
@@ -102,6 +110,12 @@ public final class ServerSet implements AutoCloseable {
     return client;
   }
 
+  /** A client of one member, whatever its state; the caller does not close it. */
+  public MongoClient direct(int member) {
+    return directClients.computeIfAbsent(
+        member, unused -> MongoClients.create("mongodb://" + host(member)));
+  }
+
   public ChildProcess process(int member) {
     return members.get(member);
   }
@@ -132,6 +146,55 @@ public final class ServerSet implements AutoCloseable {
     }
   }
 
+  /** Waits until there is a primary and all other members are secondaries. */
+  public void awaitHealthy() {
+    int primary = primary();
+    IntStream.range(0, size())
+        .filter(member -> member != primary)
+        .forEach(
+            member ->
+                TestCluster.await(
+                    host(member) + " as a secondary", LONGEST_WAIT, () -> isSecondary(member)));
+  }
+
+  private boolean isSecondary(int member) {
+    try {
+      return direct(member)
+          .getDatabase("admin")
+          .runCommand(new Document("hello", 1))
+          .getBoolean("secondary", false);
+    } catch (MongoException silent) {
+      return false;
+    }
+  }
+
+  /** Waits until every member has applied all writes, by one more write, whose time it returns. */
+  public BsonTimestamp awaitApplied() {
+    Document mark =
+        new Document("insert", "marks")
+            .append("documents", List.of(new Document()))
+            .append("writeConcern", new Document("w", size()));
+    return client.getDatabase("test").runCommand(mark).get("operationTime", BsonTimestamp.class);
+  }
+
+  /** Waits until every member has all writes in its data files, by a checkpoint or a flush. */
+  public void settle() {
+    BsonTimestamp end = awaitApplied();
+    IntStream.range(0, size()).parallel().forEach(member -> flush(member, end));
+  }
+
+  private void flush(int member, BsonTimestamp end) {
+    MongoDatabase admin = direct(member).getDatabase("admin");
+    TestCluster.await(
+        "the data files of " + name(),
+        LONGEST_WAIT,
+        () -> {
+          admin.runCommand(new Document("fsync", 1));
+          Document status = admin.runCommand(new Document("replSetGetStatus", 1));
+          return status.get("lastStableRecoveryTimestamp", new BsonTimestamp()).compareTo(end) >= 0;
+        });
+  }
+
   /** Starts a member again whose process has ended. */
   public void restart(int member) throws IOException {
     members.set(member, startMember(member, process(member).port()));
@@ -139,6 +202,7 @@ public final class ServerSet implements AutoCloseable {
 
   @Override
   public void close() {
+    directClients.values().forEach(MongoClient::close);
     if (client != null) {
       client.close();
     }

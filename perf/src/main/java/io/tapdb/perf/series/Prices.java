@@ -19,10 +19,10 @@ import org.bson.types.ObjectId;
  *
  * @param minutes of each day
  */
-record Prices(int securities, int days, int minutes) {
-  static final String META = "SecurityID";
+public record Prices(int securities, int days, int minutes) {
+  public static final String META = "SecurityID";
   static final String TIME = "DateTime";
-  static final int WHOLE_DAY = 242;
+  public static final int WHOLE_DAY = 242;
 
   private static final Instant FIRST_DAY = Instant.parse("2023-01-08T00:00:00Z");
   private static final int SESSION = WHOLE_DAY / 2;
@@ -35,7 +35,7 @@ record Prices(int securities, int days, int minutes) {
       List.of("PreClosePx", "OpenPx", "HighPx", "LowPx");
 
   /** How the prices of a day arrive. */
-  enum Order {
+  public enum Order {
     /** Minute by minute across all securities, as from an exchange. */
     MINUTE,
     /** Security by security, as from a file. */
@@ -46,7 +46,7 @@ record Prices(int securities, int days, int minutes) {
     return (long) securities * days * minutes;
   }
 
-  static String name(int security) {
+  public static String name(int security) {
     String digits = Integer.toString(security);
     return "0".repeat(Math.max(0, 6 - digits.length())) + digits;
   }
@@ -56,7 +56,7 @@ record Prices(int securities, int days, int minutes) {
   }
 
   /** The prices of one client's share of the securities. */
-  Iterator<RawBsonDocument> share(int client, int clients, Order order) {
+  public Iterator<RawBsonDocument> share(int client, int clients, Order order) {
     int first = securities * client / clients;
     int count = securities * (client + 1) / clients - first;
     return IntStream.range(0, count * minutes * days)

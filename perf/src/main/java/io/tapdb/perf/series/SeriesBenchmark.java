@@ -5,6 +5,7 @@ import com.mongodb.client.MongoCollection;
 import io.tapdb.perf.load.Alternation;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
+import io.tapdb.perf.product.Answer;
 import io.tapdb.perf.product.MongoDb;
 import io.tapdb.perf.product.Product;
 import io.tapdb.perf.product.ServerSet;
@@ -214,7 +215,7 @@ public final class SeriesBenchmark implements Callable<Integer> {
             .mapToObj(client -> prices.share(client, clients, order))
             .toList(),
         batch);
-    set.settle();
+    set.servers().settle();
     return (System.nanoTime() - from) / 1e9;
   }
 

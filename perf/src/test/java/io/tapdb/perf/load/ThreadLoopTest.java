@@ -48,6 +48,13 @@ class ThreadLoopTest {
     assertThat(measured.perSecond()).isEqualTo(measured.operations() / 0.1);
   }
 
+  @Test
+  void countsAnOperationOfEachThreadThatOutlastsTheTime() throws InterruptedException {
+    LoadResult measured = loop.atLeast("slow", new ClosedLoop.Seconds(0), () -> {});
+    assertThat(measured.operations()).isEqualTo(4);
+    assertThat(measured.perSecond()).isPositive().isFinite();
+  }
+
   private static void count(AtomicLong ran) {
     ran.incrementAndGet();
   }

@@ -1,24 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.perf.series;
+package io.tapdb.perf.product;
 
 import java.util.SplittableRandom;
+import java.util.function.LongBinaryOperator;
 import org.bson.BsonValue;
-import org.bson.RawBsonDocument;
 
 /**
- * A summary of a query's rows that ignores their order, that of their fields, generated ids and
- * rounding in the last digits.
+ * A summary of a query's rows that ignores the order of their fields, generated ids and rounding in
+ * the last digits.
  */
-record Answer(long rows, long checksum) {
+public record Answer(long rows, long checksum) {
   /** No average of cents lies halfway between two multiples of an irrational step. */
   private static final double STEP = Math.PI / 1e5;
 
-  static Answer of(Iterable<RawBsonDocument> rows) {
+  /** The same for any order of the rows. */
+  public static Answer of(Iterable<? extends BsonValue> rows) {
+    return of(rows, Long::sum);
+  }
+
+  public static Answer inOrder(Iterable<? extends BsonValue> rows) {
+    return of(rows, (before, row) -> mixed(before) + row);
+  }
+
+  private static Answer of(Iterable<? extends BsonValue> rows, LongBinaryOperator combine) {
     long count = 0;
     long checksum = 0;
-    for (RawBsonDocument row : rows) {
+    for (BsonValue row : rows) {
       count++;
-      checksum += hash(row);
+      checksum = combine.applyAsLong(checksum, hash(row));
     }
     return new Answer(count, checksum);
   }
