@@ -9,6 +9,7 @@ import io.tapdb.perf.console.ConsoleBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
+import io.tapdb.perf.mongodb.MongoDbBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.query.GrowthBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Option;
     description = "Benchmarks of TapDB.",
     mixinStandardHelpOptions = true,
     subcommands = {
+      MongoDbBenchmark.class,
       FloorBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,

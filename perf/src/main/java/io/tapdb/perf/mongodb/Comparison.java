@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.mongodb;
+
+import io.tapdb.perf.load.PairedRatio;
+import io.tapdb.perf.load.Report;
+import io.tapdb.perf.product.Answer;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Runs the rows of a group on its sides, reports them and judges their goals. */
+final class Comparison {
+  private final List<Side> sides;
+  private final Report report;
+  private final Map<Row, Outcome> outcomes = new HashMap<>();
+
+  /** The sides begin with TapDB, if it takes part. */
+  Comparison(List<Side> sides, Report report) {
+    this.sides = sides;
+    this.report = report;
+  }
+
+  void run(Row row) throws IOException, InterruptedException {
+    for (Side side : sides) {
+      for (Data data : row.needs()) {
+        side.provide(data);
+      }
+    }
+    row.answers().ifPresent(answers -> compareAnswers(row, answers));
+    if (row.pace().warmUp() > 0) {
+      // TapDB last, so that it gets no rest between a long warm-up and its first turn
+      for (Side side : sides.reversed()) {
+        row.measure().turn(side, row.pace().warmUp());
+      }
+    }
+    Outcome outcome = Outcome.of(row, sides);
+    outcomes.put(row, outcome);
+    report.line(Lines.result(row, outcome));
+    report.add(Lines.finding(row, outcome));
+    outcome.speed().ifPresent(speed -> judge(row, speed, outcome));
+    if (outcome.costs().has(Side.OURS)) {
+      row.baseline().ifPresent(baseline -> judgeShare(row, baseline));
+    }
+  }
+
+  private void compareAnswers(Row row, Function<Side, List<Answer>> asked) {
+    List<List<Answer>> answers = sides.stream().map(asked).distinct().toList();
+    long found = answers.getFirst().stream().mapToLong(Answer::rows).sum();
+    boolean agree = answers.size() == 1;
+    report
+        .targets()
+        .condition(
+            row.name() + ", the same answer",
+            agree && found > 0,
+            agree ? "rows: " + found : answers.toString());
+  }
+
+  private void judge(Row row, PairedRatio speed, Outcome outcome) {
+    speed.judgeAtLeast(report.targets(), row.name(), row.goal());
+    if (row.judgesP99()) {
+      outcome
+          .p99s()
+          .ratio(Side.OURS, Side.THEIRS)
+          .judgeAtMost(report.targets(), row.name() + ", p99 to MongoDB's", 1);
+    }
+  }
+
+  private void judgeShare(Row row, Row.Baseline baseline) {
+    PairedRatio share =
+        outcomes.get(baseline.row()).costs().ratioTo(outcomes.get(row).costs(), Side.OURS);
+    String name = row.name() + ", as a share of TapDB's in [" + baseline.row().name() + "]";
+    report.line(name + ": " + share);
+    report.add(share.toDocument(name));
+    baseline.share().ifPresent(least -> share.judgeAtLeast(report.targets(), name, least));
+  }
+}

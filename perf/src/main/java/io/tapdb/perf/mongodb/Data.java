@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.mongodb;
+
+import java.io.IOException;
+
+/** What rows need on a side, and what loads and builds create. */
+sealed interface Data permits Table, Index {
+  String collection();
+
+  void create(Side side) throws IOException;
+
+  void drop(Side side);
+}

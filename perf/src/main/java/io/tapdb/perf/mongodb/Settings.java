@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.mongodb;
+
+import picocli.CommandLine.Option;
+
+/** The options that say how much data there is, and how long and how often rows are measured. */
+final class Settings {
+  private static final int MOST_ROUNDS = 3;
+
+  @Option(
+      names = "--scale",
+      description =
+          "factor for the number of documents; below 1, big may fit the caches (default: 1)")
+  private double scale = 1;
+
+  @Option(
+      names = "--warm-up",
+      description = "seconds of each operation that do not count (default: 5)")
+  private double warmUp = 5;
+
+  @Option(
+      names = "--pairs",
+      description =
+          "pairs of intervals that are compared; at most 3 of loads, builds, starts and failovers (default: 5)")
+  private int pairs = 5;
+
+  @Option(names = "--seconds", description = "least length of an interval (default: 2)")
+  private double seconds = 2;
+
+  @Option(
+      names = "--young-seconds",
+      description = "for which new servers are measured (default: 5)")
+  private double youngSeconds = 5;
+
+  @Option(
+      names = "--queue-minutes",
+      description = "that each side works the queue before its late row (default: 10)")
+  private double queueMinutes = 10;
+
+  /**
+   * How a row takes its turns.
+   *
+   * @param warmUp seconds of a first turn that does not count; with 0 there is none
+   */
+  record Pace(double warmUp, double seconds, int turns) {}
+
+  int scaled(int count) {
+    return (int) Math.max(1, Math.round(count * scale));
+  }
+
+  double queueSeconds() {
+    return queueMinutes * 60;
+  }
+
+  /** For an operation that is repeated throughout a turn. */
+  Pace steady() {
+    return steadyAfter(warmUp);
+  }
+
+  Pace steadyAfter(double warmUpSeconds) {
+    return new Pace(warmUpSeconds, seconds, pairs);
+  }
+
+  /** For work that takes as long as it takes. */
+  Pace tasks() {
+    return new Pace(0, seconds, Math.min(pairs, MOST_ROUNDS));
+  }
+
+  Pace young() {
+    return new Pace(0, youngSeconds, tasks().turns());
+  }
+
+  /** For what cannot be repeated, or would take too long. */
+  Pace once() {
+    return new Pace(0, 0, 1);
+  }
+}
