@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /** Waits for what other threads or processes bring about, and fails if it takes too long. */
@@ -24,9 +25,30 @@ public final class Eventually {
     until(null, condition);
   }
 
+  /** Returns once the condition holds, with a fixed pause between two looks. */
+  public static void until(String what, Duration pollInterval, BooleanSupplier condition) {
+    awaiting(what).pollInterval(pollInterval).until(condition::getAsBoolean);
+  }
+
+  /** Whether the condition comes to hold in this time, for tests in which it need not. */
+  public static boolean holdsWithin(Duration timeout, BooleanSupplier condition) {
+    try {
+      awaiting(null).atMost(timeout).until(condition::getAsBoolean);
+      return true;
+    } catch (ConditionTimeoutException timedOut) {
+      // this thread may have been held up since its last look
+      return condition.getAsBoolean();
+    }
+  }
+
   /** Returns once the assertions pass; after the timeout, their last failure is the cause. */
   public static void passes(ThrowingRunnable assertions) {
     awaiting(null).untilAsserted(assertions);
+  }
+
+  /** Returns once the assertions pass, with a fixed pause between tries, which may be costly. */
+  public static void passes(Duration pollInterval, ThrowingRunnable assertions) {
+    awaiting(null).pollInterval(pollInterval).untilAsserted(assertions);
   }
 
   /** Looks at once, then less and less often, which leaves the CPU to those who are awaited. */

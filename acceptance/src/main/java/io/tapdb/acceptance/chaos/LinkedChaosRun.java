@@ -15,6 +15,7 @@ import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.perf.set.Waiting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -111,12 +112,13 @@ final class LinkedChaosRun {
     try (PrintWriter log =
         new PrintWriter(Files.newBufferedWriter(directory.resolve("chaos.log")), true)) {
       List<FaultInjector> storms = List.of(storm(sides, 0, log), storm(sides, 1, log));
-      long end = System.nanoTime() + plan.length().toNanos();
-      while (System.nanoTime() < end
-          && crowd.problems().isEmpty()
-          && storms.stream().allMatch(storm -> storm.problems().isEmpty())) {
-        Thread.sleep(BETWEEN_LOOKS);
-      }
+      Waiting.holdsWithin(
+          plan.length(),
+          BETWEEN_LOOKS,
+          () ->
+              Thread.currentThread().isInterrupted()
+                  || !crowd.problems().isEmpty()
+                  || storms.stream().anyMatch(storm -> !storm.problems().isEmpty()));
       for (FaultInjector storm : storms) {
         storm.calm();
         problems.addAll(storm.problems());

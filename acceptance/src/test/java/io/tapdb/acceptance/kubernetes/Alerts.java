@@ -2,7 +2,6 @@
 package io.tapdb.acceptance.kubernetes;
 
 import io.tapdb.acceptance.packages.Packages.Run;
-import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,16 +53,13 @@ final class Alerts {
 
   private void awaitState(String pattern, boolean fires) {
     Eventually.passes(
+        SCRAPE_PERIOD,
         () -> {
           Map<String, String> now = scrape();
           if (!fires) {
             before = now;
           }
-          Run result = evaluate(pattern, fires, now);
-          if (result.code() != 0) {
-            Delays.inject(SCRAPE_PERIOD);
-          }
-          result.succeeded();
+          evaluate(pattern, fires, now).succeeded();
         });
   }
 

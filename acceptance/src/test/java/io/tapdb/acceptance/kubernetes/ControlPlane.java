@@ -4,7 +4,6 @@ package io.tapdb.acceptance.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.perf.set.Ports;
-import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
@@ -59,12 +58,11 @@ final class ControlPlane implements AutoCloseable {
         """
             .formatted(etcd, port));
     Eventually.passes(
-        () -> {
-          Delays.inject(Duration.ofSeconds(1));
-          assertThat(programs.run("kubectl get --raw=/readyz").output())
-              .as(Files.readString(programs.home().resolve("kube-apiserver.log")))
-              .isEqualTo("ok");
-        });
+        Duration.ofSeconds(1),
+        () ->
+            assertThat(programs.run("kubectl get --raw=/readyz").output())
+                .as(Files.readString(programs.home().resolve("kube-apiserver.log")))
+                .isEqualTo("ok"));
     launch(
         """
         kube-controller-manager --kubeconfig=kubeconfig --secure-port=0 --leader-elect=false

@@ -121,9 +121,9 @@ final class Pod {
     String delay = probe + "/initialDelaySeconds";
     reachAge(Duration.ofSeconds(container.has(delay) ? container.number(delay) : 0));
     Eventually.passes(
+        PROBE_PERIOD,
         () -> {
           if (!passes(probe)) {
-            Delays.inject(PROBE_PERIOD);
             throw new AssertionError(name + " fails its " + probe + ": " + output());
           }
         });

@@ -10,22 +10,34 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Waits for other processes by asking them again and again, and fails if it takes too long. */
-final class Waiting {
+public final class Waiting {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Benchmarks measure how long they wait; tests leave the CPU to the processes instead. */
-  private static final long LOOK_NANOS = FinalValidation.isWanted() ? 25_000_000 : 5_000_000;
+  private static final Duration POLL_INTERVAL =
+      Duration.ofMillis(FinalValidation.isWanted() ? 25 : 5);
 
   private Waiting() {}
 
   static void until(String what, Duration timeout, BooleanSupplier condition) {
+    if (!holdsWithin(timeout, POLL_INTERVAL, condition)) {
+      throw new IllegalStateException("timed out waiting for " + what);
+    }
+  }
+
+  /**
+   * Whether the condition comes to hold in this time, for callers to whom a timeout is a result.
+   */
+  public static boolean holdsWithin(
+      Duration timeout, Duration pollInterval, BooleanSupplier condition) {
     long end = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {
-        throw new IllegalStateException("timed out waiting for " + what);
+        return false;
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(pollInterval.toNanos());
     }
+    return true;
   }
 
   /** The first answer that is good enough. */

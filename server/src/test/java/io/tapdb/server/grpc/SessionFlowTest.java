@@ -16,7 +16,6 @@ import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
-import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,12 +164,8 @@ class SessionFlowTest {
   }
 
   /** Whether the server reads what was sent; a short pause does not count as a refusal. */
-  private static boolean becomesReady(LazySession session) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
-    while (!session.requests.isReady() && System.nanoTime() < deadline) {
-      Delays.inject(Duration.ofMillis(1));
-    }
-    return session.requests.isReady();
+  private static boolean becomesReady(LazySession session) {
+    return Eventually.holdsWithin(Duration.ofMillis(500), session.requests::isReady);
   }
 
   @Test

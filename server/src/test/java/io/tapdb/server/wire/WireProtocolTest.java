@@ -15,7 +15,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
-import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +27,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -398,15 +399,17 @@ class WireProtocolTest {
   }
 
   /** Number of queries run since then, once it has stopped increasing. */
-  private static long settled(long before) throws InterruptedException {
-    long last = queries();
-    int same = 0;
-    while (same < 20) {
-      Delays.inject(Duration.ofMillis(10));
-      long now = queries();
-      same = now == last && now > before ? same + 1 : 0;
-      last = now;
-    }
-    return last - before;
+  private static long settled(long before) {
+    AtomicLong last = new AtomicLong(before);
+    AtomicInteger same = new AtomicInteger();
+    Eventually.until(
+        "the count of queries to settle",
+        Duration.ofMillis(10),
+        () -> {
+          long now = queries();
+          same.set(last.getAndSet(now) == now && now > before ? same.get() + 1 : 0);
+          return same.get() >= 20;
+        });
+    return last.get() - before;
   }
 }

@@ -4,9 +4,10 @@ package io.tapdb.acceptance.chaos.link;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.perf.set.Waiting;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -44,29 +45,19 @@ public record Side(String name, TestCluster set, TapClient client) {
 
   /** Repeats work that an election or a busy machine has interrupted; it must be idempotent. */
   public static <T> T retrying(Supplier<T> work) {
-    long end = System.nanoTime() + CATCHING_UP.toNanos();
-    while (true) {
-      try {
-        return work.get();
-      } catch (TapException failed) {
-        if (System.nanoTime() > end) {
-          throw failed;
-        }
-        LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-      }
-    }
+    AtomicReference<T> result = new AtomicReference<>();
+    BooleanSupplier succeeds =
+        () -> {
+          result.set(work.get());
+          return true;
+        };
+    // a last try lets its failure through
+    return becomesTrue(succeeds) ? result.get() : work.get();
   }
 
   /** Whether the condition holds once links have had time to catch up. */
   static boolean becomesTrue(BooleanSupplier condition) {
-    long end = System.nanoTime() + CATCHING_UP.toNanos();
-    while (!holds(condition)) {
-      if (System.nanoTime() > end) {
-        return false;
-      }
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-    }
-    return true;
+    return Waiting.holdsWithin(CATCHING_UP, BETWEEN_LOOKS, () -> holds(condition));
   }
 
   private static boolean holds(BooleanSupplier condition) {
