@@ -18,6 +18,10 @@ import java.util.Optional;
 /** Election metrics; no decision depends on them. */
 final class ElectionCounters {
   private final Map<String, Long> counters = new LinkedHashMap<>();
+
+  /** The copy that all views share until a counter changes, or null. */
+  private Map<String, Long> shown;
+
   private CandidateMetrics candidate;
   private ParticipantMetrics participant;
   private int priorPrimaryId = -1;
@@ -49,6 +53,7 @@ final class ElectionCounters {
 
   void count(String name, long by) {
     counters.merge(name, by, Long::sum);
+    shown = null;
   }
 
   /** Records a new primary, which is the prior one in the metrics of the next election. */
@@ -139,8 +144,11 @@ final class ElectionCounters {
   }
 
   ElectionMetrics view() {
+    if (shown == null) {
+      shown = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
+    }
     return new ElectionMetrics(
-        Collections.unmodifiableMap(new LinkedHashMap<>(counters)),
+        shown,
         Optional.ofNullable(candidate),
         Optional.ofNullable(participant));
   }
