@@ -159,11 +159,21 @@ public final class IndexScan implements PlanNode {
         stats.keysExamined++;
         if (skipped != null && skipped.contains(last)) {
           // the step to the next key was tried first, since a seek costs far more
-          last = node.backward ? skipped.low() : skipped.high();
-          closeCursor();
+          jumpTo(node.backward ? skipped.low() : skipped.high());
         } else if (take(row)) {
           return true;
         }
+      }
+    }
+
+    /** Keeps the cursor if it can: opening one costs ten times as much as a seek. */
+    private void jumpTo(byte[] bound) {
+      last = bound;
+      if (bound != null && ranges.get(range).contains(bound)) {
+        stats.seeks++;
+        cursor.seek(bound);
+      } else {
+        closeCursor();
       }
     }
 
