@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.engine.plan.Fetch;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -226,7 +227,11 @@ public final class Planner {
         MatchMetadata.over(access.rows(), spec.needed().metadata(), spec.filter(), spec.sort());
     PlanNode root =
         access.ordered() ? rows : new SortRows(rows, spec.sort(), spec.wanted(), memory);
-    if (spec.skip() > 0) {
+    if (spec.skip() > 0 && root instanceof Fetch fetch && fetch.filter() == null) {
+      // the documents of skipped rows are not read
+      rows = fetch.input();
+      root = new Fetch(new SkipRows(rows, spec.skip()), null);
+    } else if (spec.skip() > 0) {
       root = new SkipRows(root, spec.skip());
     }
     if (spec.limit() > 0) {

@@ -196,6 +196,17 @@ class PlansTest {
   }
 
   @Test
+  void skippedDocumentsAreReadOnlyToTestThem() {
+    engine.createIndex("{key: {t: 1}}");
+    FindRequest page = query("{t: {$gte: 100}}").withSort(Json.parse("{t: 1}")).withWindow(500, 2);
+    assertThat(engine.find(page.withProjection(Json.parse("{a: 1}"))))
+        .containsExactly("{\"_id\": 600, \"a\": 0}", "{\"_id\": 601, \"a\": 1}");
+    assertThat(stat(engine.explain(page), "totalDocsExamined")).isEqualTo(2);
+    FindRequest tested = query("{a: 1}").withSort(Json.parse("{t: 1}")).withWindow(50, 1);
+    assertThat(engine.find(tested)).singleElement().asString().startsWith("{\"_id\": 501,");
+  }
+
+  @Test
   void distinctAndGroupJumpFromValueToValue() {
     engine.createIndex("{key: {a: 1, t: 1}}");
     engine.createIndex("{key: {tags: 1}}");
