@@ -18,9 +18,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,11 +97,15 @@ final class SecuredSitesTest {
   }
 
   private static void assertLoggedOnce(String message, String user) {
+    assertLogged(message, user, 1);
+  }
+
+  private static void assertLogged(String message, String user, int times) {
     Eventually.passes(
         () ->
             assertThat(Files.readAllLines(directory.resolve("log")))
                 .filteredOn(line -> line.contains(message) && line.contains('"' + user + '"'))
-                .hasSize(1));
+                .hasSize(times));
   }
 
   @Test
@@ -106,6 +115,32 @@ final class SecuredSitesTest {
     assertThat(RawHttp.get(kubelet, port, "/ready").status()).isEqualTo(200);
     for (String path : List.of("/", "/metrics", STATUS)) {
       assertThat(RawHttp.get(kubelet, port, path, basic("plain:p")).status()).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void wrongPasswordsWaitAndKeepNoScrapeWaiting() throws IOException {
+    run("admin", "{createUser: 'scraper', pwd: 'p', " + MONITOR + "}");
+    assertThat(get("/metrics", "scraper:p").status()).isEqualTo(200);
+    ExecutorService guessers = Executors.newVirtualThreadPerTaskExecutor();
+    try {
+      run("admin", "{setParameter: 1, authFailedDelayMs: 5000, scramSHA256IterationCount: 5000}");
+      // as many as the port has threads
+      List<Future<RawHttp>> guesses =
+          Stream.generate(() -> guessers.submit(() -> get("/metrics", "guesser:p")))
+              .limit(16)
+              .toList();
+      assertLogged("Failed to authenticate", "guesser", guesses.size());
+      assertThat(get("/metrics", "scraper:p").status()).isEqualTo(200);
+      assertThat(guesses).noneMatch(Future::isDone);
+
+      run("admin", "{setParameter: 1, authFailedDelayMs: 200}");
+      long began = System.nanoTime();
+      assertThat(get("/metrics", "scraper:q").status()).isEqualTo(401);
+      assertThat(Duration.ofNanos(System.nanoTime() - began).toMillis()).isGreaterThan(199);
+    } finally {
+      guessers.shutdownNow();
+      run("admin", "{setParameter: 1, authFailedDelayMs: 0}");
     }
   }
 

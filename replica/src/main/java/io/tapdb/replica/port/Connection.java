@@ -7,6 +7,7 @@ import io.tapdb.replica.identity.Identity;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** A client's connection, or one stream of a shared connection, as commands see it. */
 public final class Connection {
@@ -25,6 +26,7 @@ public final class Connection {
   private volatile X509Certificate certificate;
   private volatile Identity identity = Identity.NOBODY;
   private volatile boolean byToken;
+  private volatile LongConsumer refusalDelays;
   private boolean wantsTimes;
   private Conversation conversation;
 
@@ -124,6 +126,16 @@ public final class Connection {
     Conversation before = conversation;
     conversation = next;
     return before;
+  }
+
+  /** Who delays the reply to a failed login, by so many milliseconds; null if the node does. */
+  public LongConsumer refusalDelays() {
+    return refusalDelays;
+  }
+
+  /** Has failed logins answered at once, for a caller that would wait for them on a thread. */
+  public void refusalDelays(LongConsumer delayer) {
+    refusalDelays = delayer;
   }
 
   /** The {@code client} metadata from the first {@code hello}. */

@@ -85,7 +85,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         inFlight.whenCompleteAsync(
             (response, failure) -> {
               if (channel.isActive()) {
-                send(failure == null ? response : failed(failure), withBody);
+                sendWhenDue(failure == null ? response : failed(failure), withBody);
               }
             },
             channel.eventLoop());
@@ -127,6 +127,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private Response failed(Throwable failure) {
     failures.accept(failure);
     return Response.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "the node's log has the reason");
+  }
+
+  private void sendWhenDue(Response response, boolean withBody) {
+    if (response.delayMillis() == 0) {
+      send(response, withBody);
+      return;
+    }
+    // as the deadline, it ends with the connection
+    deadline.cancel(false);
+    Runnable later = () -> send(response, withBody);
+    deadline = channel.eventLoop().schedule(later, response.delayMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void send(Response response, boolean withBody) {

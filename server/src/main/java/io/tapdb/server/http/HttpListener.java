@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -146,7 +147,9 @@ public final class HttpListener implements AutoCloseable {
   private Response page(Request request, Optional<SSLSession> session) {
     session.ifPresent(
         each -> request.client().certificate(tls.orElseThrow().validPeer().apply(each)));
-    return site.pages().apply(request);
+    AtomicLong delayMillis = new AtomicLong();
+    request.client().refusalDelays(delayMillis::set);
+    return site.pages().apply(request).delayedBy(delayMillis.get());
   }
 
   private void warn(String remote, Throwable failure) {

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Runs commands on the node in this process, with all the checks of any client's. */
 public record LocalCommands(Dispatcher dispatcher) {
-  /** Longer than the delay of a failed login, and shorter than Prometheus waits. */
+  /** Shorter than Prometheus waits. */
   private static final long TIMEOUT_SECONDS = 8;
 
   /** Waits for the reply, which is an error if the node takes too long. */

@@ -18,6 +18,7 @@ public final class Response {
           + " require-trusted-types-for 'script'";
 
   private final FullHttpResponse message;
+  private long delayMillis;
 
   /** An answer with a body in UTF-8, which is not copied. */
   public Response(HttpResponseStatus status, String type, byte[] body) {
@@ -46,6 +47,16 @@ public final class Response {
   public Response with(String header, String value) {
     message.headers().set(header, value);
     return this;
+  }
+
+  /** Has it sent that much later. */
+  Response delayedBy(long millis) {
+    delayMillis = millis;
+    return this;
+  }
+
+  long delayMillis() {
+    return delayMillis;
   }
 
   FullHttpResponse message(boolean withBody, boolean keepAlive) {

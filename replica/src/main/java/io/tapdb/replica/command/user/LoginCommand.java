@@ -113,6 +113,9 @@ public final class LoginCommand extends Command {
                   + " password"));
     } else if (delay == 0) {
       invocation.fail(failure);
+    } else if (invocation.connection().refusalDelays() != null) {
+      invocation.connection().refusalDelays().accept(delay);
+      invocation.fail(failure);
     } else {
       workers.schedule(delay, () -> invocation.fail(failure));
     }
