@@ -31,12 +31,15 @@ final class SetReadings {
   /**
    * The last observation of a position.
    *
-   * @param wholeAtMillis when it was last seen at the end of the oplog
+   * @param wholeAtMillis when it was last seen at the end of the oplog; 0 for never
    */
   private record Seen(Position at, long movedAtMillis, long wholeAtMillis) {}
 
   private final Membership member;
   private final Map<Integer, Seen> seen = new HashMap<>();
+
+  /** The end of the oplog when this node last did not lead, and so did not watch the others. */
+  private Seen followed = new Seen(Position.NONE, 0, 0);
 
   SetReadings(Membership member) {
     this.member = member;
@@ -71,6 +74,9 @@ final class SetReadings {
                 up ? now.movedAtMillis() : nowMillis - LONG_AGO_MILLIS));
       }
       seen.keySet().removeIf(id -> id != COMMITTED && config.get().byId(id).isEmpty());
+    } else {
+      seen.keySet().removeIf(id -> id != COMMITTED);
+      followed = new Seen(own, nowMillis, nowMillis);
     }
     int needed = config.map(SetConfig::writeMajority).orElse(0);
     return new Reading(
@@ -95,11 +101,12 @@ final class SetReadings {
     Seen before = seen.get(id);
     boolean whole = !own.isAfter(at);
     boolean moved = before == null || whole || at.isAfter(before.at());
+    long wasWhole =
+        Math.max(
+            before == null ? 0 : before.wholeAtMillis(),
+            followed.at().isAfter(at) ? 0 : followed.wholeAtMillis());
     Seen now =
-        new Seen(
-            at,
-            moved ? nowMillis : before.movedAtMillis(),
-            whole ? nowMillis : before == null ? 0 : before.wholeAtMillis());
+        new Seen(at, moved ? nowMillis : before.movedAtMillis(), whole ? nowMillis : wasWhole);
     seen.put(id, now);
     return now;
   }
@@ -107,10 +114,12 @@ final class SetReadings {
   /**
    * The position with a wall clock time that is suitable for computing the lag. After an idle
    * period consecutive entries lie far apart in time, but a member never lags by more than the time
-   * since it was last seen to have everything.
+   * since it was last seen to have everything. One that has not reported yet lags by the time that
+   * it has been waited for.
    */
   private static Place place(Seen seen, Position own, long nowMillis) {
-    long behind = nowMillis - seen.wholeAtMillis();
+    boolean unknown = seen.at().wallMillis() == 0;
+    long behind = nowMillis - (unknown ? seen.movedAtMillis() : seen.wholeAtMillis());
     long wall = Math.max(seen.at().wallMillis(), own.wallMillis() - behind);
     return new Place(seen.at().opTime().timestamp(), Math.min(wall, own.wallMillis()));
   }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,17 @@ final class FlowControlTest {
   private static void throttle(TestSet set, double opsPerSecond) {
     for (TestMember each : set.members()) {
       if (each.isAlive() && !each.isWritable()) {
-        each.ok(
-            "admin",
-            "{configureFailPoint: 'throttleOplogApplication', mode: 'alwaysOn', data:"
-                + " {opsPerSecond: "
-                + opsPerSecond
-                + "}}");
+        throttle(each, opsPerSecond);
       }
     }
+  }
+
+  private static void throttle(TestMember member, double opsPerSecond) {
+    member.ok(
+        "admin",
+        "{configureFailPoint: 'throttleOplogApplication', mode: 'alwaysOn', data: {opsPerSecond: "
+            + opsPerSecond
+            + "}}");
   }
 
   private static Doc status(TestSet set) {
@@ -141,6 +145,64 @@ final class FlowControlTest {
       assertThat(load.done()).isEqualTo(load.begun());
       Pending write = load.begin();
       assertThat(tickets(write)).isEqualTo("{\"acquireCount\": 1}");
+    }
+  }
+
+  @Test
+  void aNewPrimaryCountsNoLagFromBeforeItsTerm() {
+    try (TestSet set = set(3, "flowControlTargetLagSeconds", "10").initiate()) {
+      checkNoLagWhileOthersPause(set);
+      // the last one has led before
+      for (TestMember next : List.of(set.member(1), set.member(2), set.member(1))) {
+        set.advance(5000);
+        delayOthers(set, next, "alwaysOn");
+        next.begin("admin", "{replSetStepUp: 1}");
+        set.stopWhen(next::isWritable, 5000);
+        checkNoLagWhileOthersPause(set);
+        delayOthers(set, next, "off");
+      }
+    }
+  }
+
+  private static void delayOthers(TestSet set, TestMember but, String mode) {
+    for (TestMember each : others(set, but)) {
+      each.ok(
+          "admin",
+          "{configureFailPoint: 'delayReplication', mode: '" + mode + "', data: {millis: 1000}}");
+    }
+  }
+
+  private static List<TestMember> others(TestSet set, TestMember member) {
+    return set.members().stream().filter(each -> each != member).toList();
+  }
+
+  /** First their positions are unknown, then they are those from before an idle time. */
+  private static void checkNoLagWhileOthersPause(TestSet set) {
+    for (boolean paused : List.of(true, false)) {
+      others(set, set.primary()).forEach(each -> each.pause(paused));
+      checkNoLag(set);
+    }
+  }
+
+  private static void checkNoLag(TestSet set) {
+    for (int i = 0; i < 10; i++) {
+      set.ok("test", "{insert: 'c', documents: [{}], writeConcern: {w: 1}}");
+      set.advance(30);
+      Doc flow = status(set);
+      assertThat(flow.get("lagMillis").int64()).as("%s", flow).isLessThan(2000);
+      assertThat(flow.get("targetRateLimit").int32()).isEqualTo(1_000_000_000);
+    }
+  }
+
+  @Test
+  void aNewPrimarySeesTheLagThatItInherits() {
+    try (TestSet set = set(3).initiate("priority: 0")) {
+      throttle(set.member(2), 5);
+      new Load(set).run(8000, 30);
+      set.primary().kill();
+      set.primary();
+      set.advance(500);
+      assertThat(status(set).get("lagMillis").int64()).isBetween(5000L, 20_000L);
     }
   }
 
