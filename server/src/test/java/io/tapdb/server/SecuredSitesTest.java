@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -57,12 +58,16 @@ final class SecuredSitesTest {
             Map.of(
                 SecuritySetting.AUTH,
                 "enabled",
+                SecuritySetting.KEY_FILE,
+                writeKeys("theOldKey").toString(),
+                SecuritySetting.CLUSTER_AUTH_MODE,
+                "sendKeyFile",
                 SecuritySetting.TLS_MODE,
                 "requireTLS",
                 SecuritySetting.CA_FILE,
                 ca.file().toString(),
                 SecuritySetting.CERTIFICATE_FILE,
-                ca.issue("node", "CN=node").file().toString()));
+                ca.issue("node", "CN=node,O=Set").file().toString()));
     listener =
         new HttpListener(
             new NodeSites(server.node(), List.of()).whole(),
@@ -71,6 +76,11 @@ final class SecuredSitesTest {
     port =
         listener.listen(
             List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)), "--httpPort");
+  }
+
+  private static Path writeKeys(String text) throws IOException {
+    Path file = Files.writeString(directory.resolve("keys"), text);
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
   }
 
   @AfterAll
@@ -106,6 +116,29 @@ final class SecuredSitesTest {
             assertThat(Files.readAllLines(directory.resolve("log")))
                 .filteredOn(line -> line.contains(message) && line.contains('"' + user + '"'))
                 .hasSize(times));
+  }
+
+  @Test
+  void aKeyLogsInUntilItIsRotatedOut() throws IOException {
+    assertThat(get(STATUS, "__system@local:theOldKey").code()).isZero();
+    writeKeys("- theOldKey\n- theNewKey\n");
+    run("admin", "{rotateCertificates: 1}");
+    assertThat(get(STATUS, "__system@local:theOldKey").code()).isZero();
+    assertThat(get(STATUS, "__system@local:theNewKey").code()).isZero();
+    writeKeys("theNewKey");
+    run("admin", "{rotateCertificates: 1}");
+    assertThat(get(STATUS, "__system@local:theNewKey").code()).isZero();
+    assertThat(get(STATUS, "__system@local:theOldKey").code()).isEqualTo(18);
+    assertLoggedOnce("Failed to authenticate", "__system");
+  }
+
+  @Test
+  void aCertificateLogsInWhileItIsAMembers() throws IOException {
+    SocketFactory former = ca.clientContext(ca.issue("former", "CN=a,O=Old")).getSocketFactory();
+    run("admin", "{setParameter: 1, tlsX509ClusterAuthDNOverride: 'CN=b,O=Old'}");
+    assertThat(RawHttp.get(former, port, STATUS).code()).isZero();
+    run("admin", "{setParameter: 1, tlsX509ClusterAuthDNOverride: ''}");
+    assertThat(RawHttp.get(former, port, STATUS).code()).isEqualTo(18);
   }
 
   @Test

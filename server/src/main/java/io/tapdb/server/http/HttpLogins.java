@@ -97,13 +97,16 @@ public final class HttpLogins {
     }
   }
 
+  /** With what makes a member, so that a proof is checked again when that changes. */
   private String digest(Connection client, String header) {
     DocWriter proof =
         new DocWriter()
             .put("from", String.valueOf(AddressRange.addressOf(client.remote())))
-            .put("header", header);
+            .put("header", header)
+            .put("keys", String.join(" ", access.settings().memberKeys().get()));
     if (header.isEmpty()) {
       proof.put("certificate", Value.binary(0, client.certificate().getSignature()));
+      proof.put("member", access.settings().isMemberCertificate().test(client.certificate()));
     }
     return HexFormat.of().formatHex(Scram.SHA_256.hmac(digestKey, proof.build().toByteArray()));
   }

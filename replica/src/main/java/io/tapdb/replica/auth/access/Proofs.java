@@ -59,6 +59,11 @@ final class Proofs {
         : ofMembers;
   }
 
+  /** The keys with which members may log in now, in an order that is not their file's. */
+  List<String> keysOfMembers() {
+    return settings.memberKeys().get().stream().sorted().toList();
+  }
+
   static boolean isMember(QualifiedName user) {
     return user.equals(Identity.MEMBER.name());
   }

@@ -25,9 +25,10 @@ import java.util.random.RandomGenerator;
  * Thread-safe.
  *
  * <p>A token names its user and its end, and is signed together with the user's id and keys, so
- * nothing is stored for it, and it ends when the user is dropped or gets another password. The
- * signing key never leaves the process: one that was replicated would let every reader of the oplog
- * or of a backup make tokens.
+ * nothing is stored for it, and it ends when the user is dropped or gets another password. That of
+ * a member is signed with the members' keys, and ends when those change. The signing key never
+ * leaves the process: one that was replicated would let every reader of the oplog or of a backup
+ * make tokens.
  */
 final class Tokens {
   private static final int SIGNATURE_BYTES = 32;
@@ -51,7 +52,7 @@ final class Tokens {
     byte[] id = name.id().getBytes(UTF_8);
     long end = clock.nanos() + TimeUnit.SECONDS.toNanos(seconds);
     byte[] claim = ByteBuffer.allocate(Long.BYTES + id.length).putLong(end).put(id).array();
-    byte[] signature = sign(claim, cache.current().user(name));
+    byte[] signature = sign(claim, name, cache.current().user(name));
     byte[] token =
         ByteBuffer.allocate(SIGNATURE_BYTES + claim.length).put(signature).put(claim).array();
     return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
@@ -74,10 +75,10 @@ final class Tokens {
     UserDirectory directory = cache.current();
     User user = directory.user(name);
     byte[] claim = Arrays.copyOfRange(token, SIGNATURE_BYTES, token.length);
-    if (!MessageDigest.isEqual(sign(claim, user), Arrays.copyOf(token, SIGNATURE_BYTES))
+    if (!MessageDigest.isEqual(sign(claim, name, user), Arrays.copyOf(token, SIGNATURE_BYTES))
         || (user == null && !Proofs.isMember(name))) {
       throw Proofs.refused(
-          "the token is not of this process, or its user was dropped or has another password");
+          "the token is not of this process, or its user was dropped or has another password or key");
     }
     if (ByteBuffer.wrap(claim).getLong() - clock.nanos() <= 0) {
       throw Proofs.refused("the token has expired");
@@ -95,9 +96,11 @@ final class Tokens {
     }
   }
 
-  private byte[] sign(byte[] claim, User user) {
+  private byte[] sign(byte[] claim, QualifiedName name, User user) {
     DocWriter signed = new DocWriter(512).put("claim", Value.binary(0, claim));
-    if (user != null) {
+    if (Proofs.isMember(name)) {
+      signed.put("keys", String.join(" ", proofs.keysOfMembers()));
+    } else if (user != null) {
       signed.put("userId", user.userId()).copyAll(User.credentialsDoc(user.credentials()));
     }
     return Scram.SHA_256.hmac(key == null ? drawKey() : key, signed.build().toByteArray());

@@ -349,6 +349,26 @@ class LoginTest {
   }
 
   @Test
+  void aMembersTokenEndsWhenTheKeysChange() {
+    AtomicReference<List<String>> keys = new AtomicReference<>(List.of("old"));
+    start(
+        TestClient.secured()
+            .access(
+                new AccessSettings(
+                    true, false, keys::get, any -> false, any -> true, Optional.empty())));
+    String ofUser = token();
+    for (List<String> next : List.of(List.of("old", "new"), List.of("new"), List.<String>of())) {
+      // from a connection that stays open, like those of replication
+      String token = admin.ok("admin", "{createAccessToken: 1}").get("token").string();
+      keys.set(List.copyOf(keys.get().reversed()));
+      assertThat(holderOf(token)).isEqualTo("__system@local");
+      keys.set(next);
+      assertThat(holderOf(token)).isEqualTo("18");
+      assertThat(holderOf(ofUser)).isEqualTo("app@shop");
+    }
+  }
+
+  @Test
   void aTokenCannotBeAlteredOrRenewed() {
     start();
     String token = token();
