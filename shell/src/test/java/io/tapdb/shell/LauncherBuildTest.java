@@ -57,8 +57,21 @@ class LauncherBuildTest {
       for each; do [[ $each == -Ddist.dir=* ]] && directory=${each#*=}; done
       echo '[INFO] Building TapDB dist 1.0 [1/1]'
       [[ -z ${ENDLESS:-} ]] || tail -f /dev/null
+      if [[ $* == *'-pl embedded'* ]]; then
+        mkdir -p embedded/target
+        flock -n target/dist/lock true && lock=free || lock=held
+        echo "built while the lock was $lock" >embedded/target/tapdb-embedded-1.0.jar
+        exit
+      fi
       mkdir "$directory/lib"
       echo @lib@/a.jar >"$directory/node.classpath"
+      """;
+
+  /** Prints the library that the real one would pack. */
+  private static final String MAKE =
+      """
+      #!/bin/bash
+      cat "${TAPDB_LIBRARY_DIRECTORY:-${0%/dist/*}/embedded/target}/tapdb-embedded-1.0.jar"
       """;
 
   private record Run(int code, String out, String err) {}
@@ -69,6 +82,7 @@ class LauncherBuildTest {
   private Path root;
   private Path java;
   private Path path;
+  private List<String> arguments = List.of("shell", "--quiet");
 
   @BeforeEach
   void checkOut() throws IOException {
@@ -87,6 +101,7 @@ class LauncherBuildTest {
     Files.writeString(root.resolve("pom.xml"), "<version>1.0</version>\n");
     Files.createDirectories(root.resolve("server/src/main"));
     Files.writeString(root.resolve("server/pom.xml"), "");
+    program(root.resolve("dist/src/main/package/make"), MAKE);
     makeOld(root);
     program(java.resolve("bin/java"), JAVA);
     program(java.resolve("bin/javac"), "#!/bin/bash\n");
@@ -113,7 +128,8 @@ class LauncherBuildTest {
     command.addAll(
         List.of("env", "JAVA_HOME=" + java, "HOME=/none", "PATH=" + path + ":/usr/bin:/bin"));
     command.addAll(List.of(settings));
-    command.addAll(List.of(root.resolve("tapdb").toString(), "shell", "--quiet"));
+    command.add(root.resolve("tapdb").toString());
+    command.addAll(arguments);
     return new ProcessBuilder(command).redirectInput(Path.of("/dev/null").toFile()).start();
   }
 
@@ -167,6 +183,31 @@ class LauncherBuildTest {
         .startsWith(
             "tapdb: warning: this runs the last build, although the sources are newer: no JDK")
         .hasLineCount(1);
+  }
+
+  @Test
+  void theEmbeddedLibraryIsBuiltOnceAndUnderTheLock() throws Exception {
+    Assumptions.assumeTrue(Files.exists(Path.of("/usr/bin/flock")), "this system has flock");
+    arguments = List.of("package");
+
+    assertThat(run().out()).isEqualTo("built while the lock was held");
+    Files.writeString(root.resolve("embedded/target/tapdb-embedded-1.0.jar"), "of another build");
+    assertThat(run()).isEqualTo(new Run(0, "built while the lock was held", ""));
+  }
+
+  @Test
+  void withoutMavenNoLibraryOfAnotherBuildIsPacked() throws Exception {
+    Path left = Files.createDirectories(root.resolve("embedded/target"));
+    Files.writeString(left.resolve("tapdb-embedded-1.0.jar"), "of another build");
+    run();
+    // the system's own Maven may be on the path, so this is how it is missed
+    program(path.resolve("startup"), "command() { [[ $2 != mvn ]] && builtin command \"$@\"; }");
+    arguments = List.of("package");
+
+    Run run = run("BASH_ENV=" + path.resolve("startup"));
+
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("the embedded library is left out: Maven (mvn)");
   }
 
   @Test

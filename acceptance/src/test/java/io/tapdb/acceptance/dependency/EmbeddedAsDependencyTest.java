@@ -47,7 +47,7 @@ class EmbeddedAsDependencyTest {
 
   private void installTheJar() throws IOException {
     Path jar = ROOT.resolve("embedded/target/" + JAR);
-    Assumptions.assumeTrue(Files.exists(jar), "there is no jar; run ./tapdb package");
+    Assumptions.assumeTrue(Files.exists(jar), "there is no jar; run mvn package -pl embedded -am");
     Files.copy(jar, directory.resolve(JAR));
     type(directory, "README.md", "mvn install:install-file");
   }

@@ -69,7 +69,8 @@ class PackagesTest {
   @Test
   void theEmbeddedLibraryHasTheNoticeAndNoJavaScriptEngine(Packages packages) throws IOException {
     Assumptions.assumeTrue(
-        Files.exists(Build.PROJECT.resolve("embedded/target/content")), "run ./tapdb package");
+        Files.exists(Build.PROJECT.resolve("embedded/target/content")),
+        "run mvn package -pl embedded -am");
     try (JarFile jar = new JarFile(packages.file(".jar").toFile())) {
       assertThat(jar.stream().map(JarEntry::getName))
           .contains("META-INF/NOTICE", "META-INF/tapdb/class-path")
