@@ -88,7 +88,7 @@ class EmbeddedAsDependencyTest {
     host(100);
   }
 
-  /** The flags only keep the JVM's own memory steady. */
+  /** The flags only keep the JVM's own memory and threads steady, and tell them apart. */
   private void host(int starts) throws IOException {
     Assumptions.assumeTrue(Files.exists(Path.of("/proc/self/fd")), "this is Linux");
     Path temporary = Files.createDirectory(directory.resolve("temporary"));
@@ -101,6 +101,8 @@ class EmbeddedAsDependencyTest {
             "-XX:+AlwaysPreTouch",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:-UseDynamicNumberOfCompilerThreads",
+            "-XX:NativeMemoryTracking=summary",
             "-Djava.io.tmpdir=" + temporary,
             "-cp",
             System.getProperty("java.class.path"),

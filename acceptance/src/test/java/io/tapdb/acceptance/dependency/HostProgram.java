@@ -8,15 +8,18 @@ import io.tapdb.testkit.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -27,6 +30,17 @@ import javax.management.ObjectName;
 final class HostProgram {
   private static final Path PROCESS = Path.of("/proc/self");
   private static final long NOISE_KIB = 24 << 10;
+
+  /** From so many starts on, pools and caches have settled in the first half of them. */
+  private static final int MANY_STARTS = 100;
+
+  private static final long SETTLED_NOISE_KIB = 2 << 10;
+
+  /** What the JVM takes for classes, compiled code and itself; it grows for hundreds of starts. */
+  private static final Pattern OF_THE_JVM =
+      Pattern.compile(
+          "(?:Class|Metaspace|Symbol|Code|Compiler|Arena Chunk|Monitors|Tracking)"
+              + " \\(reserved=\\d+KB, committed=(\\d+)KB");
 
   private HostProgram() {}
 
@@ -41,28 +55,52 @@ final class HostProgram {
     int starts = Integer.parseInt(arguments[0]);
     IntStream.range(0, starts / 5).forEach(HostProgram::startAndKill);
     long files = openFiles();
+    long nativeThreads = nativeThreads();
     long memory = nativeKib();
-    IntStream.range(0, starts).forEach(HostProgram::startAndKill);
+    IntStream.range(0, starts / 2).forEach(HostProgram::startAndKill);
+    long halfway = starts < MANY_STARTS ? 0 : nativeKibWithOnly(threads);
+    IntStream.range(starts / 2, starts).forEach(HostProgram::startAndKill);
 
     // before a collection could close what was forgotten
     assertThat(openFiles()).isLessThanOrEqualTo(files);
-    Eventually.passes(() -> assertThat(Thread.getAllStackTraces().keySet()).isSubsetOf(threads));
-    long grown = nativeKib() - memory;
-    System.out.println(starts + " starts: " + grown + " KiB more native memory");
-    assertThat(grown).isLessThan(NOISE_KIB);
+    long last = nativeKibWithOnly(threads);
+    System.out.println(starts + " starts: " + (last - memory) + " KiB more native memory");
+    assertThat(last - memory).isLessThan(NOISE_KIB);
+    if (starts >= MANY_STARTS) {
+      System.out.println("in their second half: " + (last - halfway) + " KiB");
+      assertThat(last - halfway).isLessThan(SETTLED_NOISE_KIB);
+    }
+    Eventually.passes(() -> assertThat(nativeThreads()).isLessThanOrEqualTo(nativeThreads));
     assertThat(settings()).isEqualTo(settings);
     assertThat(Path.of(System.getProperty("java.io.tmpdir"))).isEmptyDirectory();
     // is never closed, and must neither keep the JVM alive nor outlast it
     EmbeddedTapDb.start();
   }
 
-  private static List<Object> settings() {
+  private static List<Object> settings() throws ReflectiveOperationException {
     return Arrays.asList(
+        signalHandlers(),
         ZoneId.systemDefault(),
         Map.copyOf(System.getProperties()),
         List.of(Logger.getLogger("").getHandlers()),
         Thread.getDefaultUncaughtExceptionHandler(),
         Thread.currentThread().getContextClassLoader());
+  }
+
+  /** A handler is only told by replacing it; by reflection, since javac warns of these classes. */
+  private static List<String> signalHandlers() throws ReflectiveOperationException {
+    Class<?> signals = Class.forName("sun.misc.Signal");
+    Class<?> handlers = Class.forName("sun.misc.SignalHandler");
+    Method handle = signals.getMethod("handle", signals, handlers);
+    List<String> found = new ArrayList<>();
+    for (String name : List.of("HUP", "INT", "TERM", "USR1")) {
+      Object signal = signals.getConstructor(String.class).newInstance(name);
+      Object handler = handle.invoke(null, signal, handlers.getField("SIG_DFL").get(null));
+      handle.invoke(null, signal, handler);
+      // the JDK wraps its own anew each time
+      found.add(String.valueOf(handler));
+    }
+    return found;
   }
 
   private static void useEveryLibrary() {
@@ -101,16 +139,38 @@ final class HostProgram {
     return count;
   }
 
+  /** Those of the JVM itself and of native libraries. */
+  private static long nativeThreads() {
+    return (long) PROCESS.resolve("task").toFile().list().length
+        - Thread.getAllStackTraces().size();
+  }
+
+  private static long nativeKibWithOnly(Set<Thread> threads) throws IOException, JMException {
+    Eventually.passes(() -> assertThat(Thread.getAllStackTraces().keySet()).isSubsetOf(threads));
+    return nativeKib();
+  }
+
   /** The heap has a fixed size and is touched at the start, so what grows is native. */
   private static long nativeKib() throws IOException, JMException {
     System.gc();
-    ManagementFactory.getPlatformMBeanServer()
-        .invoke(
-            new ObjectName("com.sun.management:type=DiagnosticCommand"),
-            "systemTrimNativeHeap",
-            null,
-            null);
-    return Long.parseLong(
-        Files.readString(PROCESS.resolve("status")).replaceAll("(?s).*RssAnon:\\s*(\\d+).*", "$1"));
+    diagnose("systemTrimNativeHeap");
+    String status = Files.readString(PROCESS.resolve("status"));
+    long resident = Long.parseLong(status.replaceAll("(?s).*RssAnon:\\s*(\\d+).*", "$1"));
+    return resident
+        - OF_THE_JVM
+            .matcher(diagnose("vmNativeMemory", "summary"))
+            .results()
+            .mapToLong(row -> Long.parseLong(row.group(1)))
+            .sum();
+  }
+
+  private static String diagnose(String command, String... options) throws JMException {
+    return (String)
+        ManagementFactory.getPlatformMBeanServer()
+            .invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                command,
+                options.length == 0 ? null : new Object[] {options},
+                options.length == 0 ? null : new String[] {String[].class.getName()});
   }
 }
