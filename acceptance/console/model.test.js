@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import * as d3 from "d3";
-import { markLabels } from "./page/model/charts.js";
+import { charts, markLabels } from "./page/model/charts.js";
 import { backup, mendLink } from "./page/model/commands.js";
 import { bytes, duration, literal } from "./page/model/format.js";
 import { connected, fold, wrap } from "./page/model/graph.js";
@@ -67,6 +67,17 @@ test("lag is blamed on its stage, and a delay is none", () => {
   assert.deepEqual(members(pair([0, 0, 0], { hidden: true, spare: true }))[1].tags, ["spare"]);
 });
 
+test("an arbiter is named as one, also while it is down, and has no lag", () => {
+  const shown = (row) => {
+    const data = pair([], { arbiterOnly: true });
+    data.status.members[1] = { _id: 1, name: "m1", ...row };
+    const { role, tone, tags, stages, lagging } = members(data)[1];
+    return [role, tone, tags, stages, lagging];
+  };
+  assert.deepEqual(shown({ health: 1, stateStr: "ARBITER" }), ["Arbiter", "good", [], [], ""]);
+  assert.deepEqual(shown({ health: 0, stateStr: "(not reachable/healthy)" }), ["Down", "bad", ["arbiter"], [], ""]);
+});
+
 test("a secondary that lags does not call the set healthy", () => {
   const data = { ...pair([0, 0, 60], {}, 1), login: {}, health: { problems: [], warnings: [] } };
   assert.equal(verdict({ data, refusals: {} }).headline, "The set has 1 problem");
@@ -84,6 +95,16 @@ test("the history keeps an hour of one run, and the last version of an event", (
   assert.equal(mergeSamples(samples(1, [0]), samples(2, [9])), undefined);
   const events = (reason) => ({ run: 1, events: [{ id: 1, reason }] });
   assert.deepEqual(mergeEvents(events(""), events("known")), events("known"));
+});
+
+test("elections, rollbacks and restarts are marked, and keep their numbers in a shorter time", () => {
+  const kinds = ["restart", "down", "election", "up", "rollback"];
+  const events = kinds.map((kind, i) => ({ kind, time: i * 60_000, reason: `reason ${i}` }));
+  const heard = { data: { samples: { time: [], series: {} }, events: { events } }, now: 300_000 };
+  const marks = (minutes) =>
+    charts(heard, { minutes, moment: null }).marks.map((mark) => `${mark.number} ${mark.kind}: ${mark.reason}`);
+  assert.deepEqual(marks(60), ["1 restart: reason 0", "2 election: reason 2", "3 rollback: reason 4"]);
+  assert.deepEqual(marks(2), ["3 rollback: reason 4"]);
 });
 
 test("marks that are close share a label", () => {
