@@ -148,8 +148,6 @@ final class ElectionCounters {
       shown = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
     }
     return new ElectionMetrics(
-        shown,
-        Optional.ofNullable(candidate),
-        Optional.ofNullable(participant));
+        shown, Optional.ofNullable(candidate), Optional.ofNullable(participant));
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
-import io.tapdb.engine.plan.Fetch;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -12,6 +11,7 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.CollectionScan;
+import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.LimitRows;
 import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;

@@ -4,8 +4,9 @@ package io.tapdb.engine.store;
 import io.tapdb.document.WouldBlock;
 
 /**
- * The stable store of one view, read through the cache. The cache holds single values, and {@link
- * RecordPage}s for readers of neighbouring records. Used by one thread at a time.
+ * The stable store of one view, read through the cache. The cache holds single values, {@link
+ * RecordPage}s for readers of neighbouring records, and {@link KeyPages} of indexes. Used by one
+ * thread at a time.
  */
 final class CachedBase {
   /** After so many misses in a row in one page, the reader probably wants the rest of it too. */
@@ -39,9 +40,12 @@ final class CachedBase {
   }
 
   /** Brings the cache up to date with a flush, while readers still find its keys in the layer. */
-  static void refresh(RecordCache cache, SealedLayer flushed, long flush) {
+  static void refresh(VersionStore store, SealedLayer flushed, long flush) {
+    RecordCache cache = store.cache();
     for (int table : flushed.tables()) {
-      if (isCacheable(table) && (cache.mayHold(table) || cache.mayHold(pagesOf(table)))) {
+      if (hasKeyPages(table)) {
+        store.keyPages().refresh(table, flushed);
+      } else if (isCacheable(table) && (cache.mayHold(table) || cache.mayHold(pagesOf(table)))) {
         try (EntryCursor entries =
             flushed.layer().cursor(table, KeyRange.ALL, false, flushed.last().timestamp())) {
           refresh(cache, table, entries, flush);
@@ -75,6 +79,12 @@ final class CachedBase {
 
   private static boolean hasPages(int table) {
     return Tables.kind(table) == Tables.RECORDS && isCacheable(table);
+  }
+
+  private static boolean hasKeyPages(int table) {
+    return Tables.kind(table) == Tables.RANGE
+        && !Tables.isInMemory(table)
+        && !Tables.isSeriesOrder(table);
   }
 
   /** Pages are cached under an id that no table has. */
@@ -171,11 +181,15 @@ final class CachedBase {
   /**
    * Iterates over a range of a table.
    *
-   * @param caches whether the records that it reads are to be cached, if the whole table fits
+   * @param caches whether the keys of an index that it reads are to be cached, or the records if
+   *     the whole table fits
    */
   EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
     if (Tables.isSeriesRecords(table)) {
       return new SeriesRecords(view.base(), table).scan(range, reverse);
+    }
+    if (caches && hasKeyPages(table)) {
+      return new KeyPagedScan(store, view, table, range, reverse);
     }
     return hasPages(table) && !reverse && isOfRecord(range.low()) && isOfRecord(range.high())
         ? new PagedScan(this, table, range, caches && fits(table))

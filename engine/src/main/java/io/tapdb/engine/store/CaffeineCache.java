@@ -3,6 +3,7 @@ package io.tapdb.engine.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.RemovalCause;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import com.github.benmanes.caffeine.cache.stats.ConcurrentStatsCounter;
 import com.github.benmanes.caffeine.cache.stats.StatsCounter;
@@ -30,6 +31,8 @@ public final class CaffeineCache implements RecordCache {
 
   /** It shrinks by so much at a time, since readers that fill it may wait for an eviction. */
   private static final long SHRINK_BYTES = 1 << 20;
+
+  private static final Cached OF_GUESTS = new Cached(new byte[0], 0);
 
   private final Cache<Key, Cached> cache;
   private final long fullBytes;
@@ -89,6 +92,23 @@ public final class CaffeineCache implements RecordCache {
     }
   }
 
+  private record GuestKey(Guest guest) implements Key {
+    @Override
+    public int length() {
+      return guest.heapBytes();
+    }
+
+    @Override
+    public int hashCode() {
+      return guest.popularityHash();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof GuestKey key && guest == key.guest;
+    }
+  }
+
   /** A cache of at most that many bytes on the heap. */
   public CaffeineCache(long maxBytes) {
     this.fullBytes = maxBytes;
@@ -98,9 +118,16 @@ public final class CaffeineCache implements RecordCache {
             .maximumWeight(maxBytes)
             .weigher(CaffeineCache::weight)
             .executor(Runnable::run)
-            .evictionListener((key, value, cause) -> hasEvicted = true)
+            .evictionListener((Key key, Cached value, RemovalCause cause) -> evicted(key))
             .recordStats(() -> counter)
             .build();
+  }
+
+  private void evicted(Key key) {
+    hasEvicted = true;
+    if (key instanceof GuestKey evicted) {
+      evicted.guest().evicted();
+    }
   }
 
   private static int weight(Key key, Cached value) {
@@ -174,6 +201,21 @@ public final class CaffeineCache implements RecordCache {
   @Override
   public void remove(int table, byte[] key) {
     cache.invalidate(Key.of(table, key));
+  }
+
+  @Override
+  public void admit(Guest guest) {
+    cache.put(new GuestKey(guest), OF_GUESTS);
+  }
+
+  @Override
+  public void touch(Guest guest) {
+    var unused = cache.asMap().get(new GuestKey(guest));
+  }
+
+  @Override
+  public void release(Guest guest) {
+    cache.invalidate(new GuestKey(guest));
   }
 
   @Override

@@ -12,8 +12,9 @@ public interface EntryCursor extends AutoCloseable {
   byte[] value();
 
   /**
-   * Seeks forward, so that {@link #next} moves to the first entry at or after the bound or, in
-   * reverse, to the last one before it. The bound must lie within the rest of the range.
+   * Seeks, so that {@link #next} moves to the first entry at or after the bound or, in reverse, to
+   * the last one before it. The bound must lie within the range. It may be one that has been
+   * passed, since a merge reads ahead in its layers.
    */
   void seek(byte[] bound);
 

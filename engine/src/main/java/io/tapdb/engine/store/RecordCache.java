@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Frequently read values of the stable store, by key: records, pages of records, and entries of
- * {@code _id} indexes.
+ * {@code _id} indexes. {@link KeyPages} share its memory.
  *
  * <p>A cached value records the flush at which it was read, and is valid until a flush changes its
  * key. The store keeps the cache coherent by the order of steps described in {@link VersionStore};
@@ -19,6 +19,17 @@ public interface RecordCache {
    * @param flush the number of the flush after which it was read or written
    */
   record Cached(byte[] value, long flush) {}
+
+  /** Something that is looked up elsewhere, but takes the cache's memory and is evicted by it. */
+  interface Guest {
+    int heapBytes();
+
+    /** The same for an earlier guest with the same content, so that its use is remembered. */
+    int popularityHash();
+
+    /** Makes it unreachable; on any thread, and must not call the cache. */
+    void evicted();
+  }
 
   /** A cache that stores nothing. */
   RecordCache NONE =
@@ -74,6 +85,16 @@ public interface RecordCache {
   void replace(int table, byte[] key, Cached value);
 
   void remove(int table, byte[] key);
+
+  default void admit(Guest guest) {
+    guest.evicted();
+  }
+
+  /** Notes that a guest is used. */
+  default void touch(Guest guest) {}
+
+  /** Gives back the memory of a guest that is no longer reachable. */
+  default void release(Guest guest) {}
 
   /** Statistics of the cache for {@code serverStatus}, by name. */
   default Map<String, Long> statistics() {

@@ -133,7 +133,7 @@ public final class Snapshot implements AutoCloseable {
     return scan(table, range, reverse, false);
   }
 
-  /** The same for a query, which may well be repeated: the records that it reads are cached. */
+  /** The same for a query, which may well be repeated: what it reads is cached. */
   public EntryCursor scanAndCache(int table, KeyRange range, boolean reverse) {
     return scan(table, range, reverse, true);
   }

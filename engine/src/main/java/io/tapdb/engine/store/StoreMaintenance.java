@@ -214,7 +214,7 @@ public final class StoreMaintenance {
     counters.forget(oldest.dropped());
     longRuns.set(0);
     long number = store.nextFlush();
-    CachedBase.refresh(store.cache(), oldest, number);
+    CachedBase.refresh(store, oldest, number);
     synchronized (store) {
       sealed.removeOldest();
       View before = store.viewAfterFlush(oldest.last());

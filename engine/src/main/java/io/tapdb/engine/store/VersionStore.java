@@ -29,6 +29,7 @@ public final class VersionStore implements AutoCloseable {
   private final StableStore stableStore;
   private final SpillStore spillStore;
   private final RecordCache cache;
+  private final KeyPages keyPages;
   private final StoreSettings settings;
   private final History history;
   private final Counters counters = new Counters();
@@ -54,6 +55,7 @@ public final class VersionStore implements AutoCloseable {
     this.stableStore = base;
     this.spillStore = scratch;
     this.cache = cache;
+    this.keyPages = new KeyPages(cache);
     this.settings = settings;
     this.history = new History(settings);
     OpTime flushed = base.flushed();
@@ -96,6 +98,10 @@ public final class VersionStore implements AutoCloseable {
 
   public StoreMaintenance maintenance() {
     return maintenance;
+  }
+
+  KeyPages keyPages() {
+    return keyPages;
   }
 
   long currentFlush() {

@@ -22,9 +22,13 @@ import org.junit.jupiter.api.Timeout;
  */
 class CacheCoherenceTest {
   private static final int RECORDS = Tables.id(20, Tables.RECORDS);
+  private static final int INDEX = Tables.id(21, Tables.RANGE);
   private static final int KEYS = 200;
   private static final long ENTRIES = 400_000;
   private static final long FLUSHES = 50;
+
+  /** One in so many entries writes to the index too, so that some of its pages outlive a flush. */
+  private static final int INDEXED = 20;
 
   @Test
   @Timeout(60)
@@ -54,6 +58,9 @@ class CacheCoherenceTest {
         OpTime opTime = new OpTime(entry, 1);
         byte[] value = ByteBuffer.allocate(8).putLong(entry).array();
         store.put(RECORDS, Tables.recordKey(entry % KEYS), opTime, value);
+        if (entry % INDEXED == 0) {
+          store.put(INDEX, Tables.recordKey(entry / INDEXED % KEYS), opTime, value);
+        }
         store.publish(opTime);
       }
       done.set(true);
@@ -101,6 +108,7 @@ class CacheCoherenceTest {
         if (i % 16 == 0) {
           scan(snapshot);
         }
+        scanIndex(snapshot, i * 37 % KEYS, i % 2 == 0);
         for (long step = 0; step < 5; step++, reads++) {
           check(snapshot, (i * 31 + step * 17) % KEYS);
         }
@@ -117,6 +125,17 @@ class CacheCoherenceTest {
     try (EntryCursor all = snapshot.scanAndCache(RECORDS, KeyRange.ALL, false)) {
       while (all.next()) {
         check(snapshot.timestamp(), Tables.recordId(all.key()), all.value());
+      }
+    }
+  }
+
+  private static void scanIndex(Snapshot snapshot, long from, boolean reverse) {
+    KeyRange few = new KeyRange(Tables.recordKey(from), Tables.recordKey(from + 3));
+    try (EntryCursor keys = snapshot.scanAndCache(INDEX, few, reverse)) {
+      while (keys.next()) {
+        long written = ByteBuffer.wrap(keys.value()).getLong() / INDEXED;
+        byte[] value = ByteBuffer.allocate(8).putLong(written).array();
+        check(snapshot.timestamp() / INDEXED, Tables.recordId(keys.key()), value);
       }
     }
   }

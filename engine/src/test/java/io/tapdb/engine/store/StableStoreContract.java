@@ -187,6 +187,8 @@ public abstract class StableStoreContract {
         assertThat(sought(snapshot, false, "k305")).isEqualTo("k10 k31 k32");
         assertThat(sought(snapshot, true, "k30")).isEqualTo("k59 k29 k28");
         assertThat(sought(snapshot, true, "k305")).isEqualTo("k59 k30 k29");
+        assertThat(sought(snapshot, false, "k0")).isEqualTo("k10 k10 k11");
+        assertThat(sought(snapshot, true, "k6")).isEqualTo("k59 k59 k58");
       }
     }
   }

@@ -3,8 +3,10 @@ package io.tapdb.sim.member;
 
 import io.tapdb.engine.store.RecordCache;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
 /** A small cache that evicts in insertion order, so that runs are repeatable. */
@@ -22,6 +24,8 @@ public final class HeapCache implements RecordCache {
           return size() > ENTRIES;
         }
       };
+
+  private final Queue<Guest> guests = new ArrayDeque<>();
 
   private static Key key(int table, byte[] bytes) {
     return new Key(table, ByteBuffer.wrap(bytes));
@@ -47,5 +51,13 @@ public final class HeapCache implements RecordCache {
   @Override
   public void remove(int table, byte[] key) {
     values.remove(key(table, key));
+  }
+
+  @Override
+  public void admit(Guest guest) {
+    guests.add(guest);
+    if (guests.size() > ENTRIES) {
+      guests.remove().evicted();
+    }
   }
 }
