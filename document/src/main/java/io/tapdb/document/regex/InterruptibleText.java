@@ -82,6 +82,29 @@ final class InterruptibleText implements CharSequence {
     return ascii != null ? (char) ascii[start + index] : decoded.charAt(index);
   }
 
+  /** Like {@link String#indexOf(String, int)}, for a text that is short and not empty. */
+  int indexOf(String wanted, int from) {
+    if (ascii == null) {
+      return decoded.indexOf(wanted, from);
+    }
+    char first = wanted.charAt(0);
+    int last = start + length - wanted.length();
+    for (int at = start + from; at <= last; at++) {
+      if (ascii[at] == first && continuesAt(at, wanted)) {
+        return at - start;
+      }
+    }
+    return -1;
+  }
+
+  private boolean continuesAt(int at, String wanted) {
+    int same = 1;
+    while (same < wanted.length() && ascii[at + same] == wanted.charAt(same)) {
+      same++;
+    }
+    return same == wanted.length();
+  }
+
   private void look() {
     if (++looks >= LOOKS_BETWEEN_CHECKS) {
       looks = 0;

@@ -12,7 +12,7 @@ record LiteralPrefix(String text, boolean complete) {
   private static final String META = "^$.[]|()?*+{}";
 
   static LiteralPrefix of(String pattern, String options) {
-    if (options.indexOf('i') >= 0 || options.indexOf('x') >= 0 || pattern.indexOf('|') >= 0) {
+    if (hasOtherSpellings(pattern, options)) {
       return NONE;
     }
     int start;
@@ -24,6 +24,17 @@ record LiteralPrefix(String text, boolean complete) {
       return NONE;
     }
     return literal(pattern, start);
+  }
+
+  /** What every match of a pattern without an anchor begins with; empty if that is not known. */
+  static String ofMatches(String pattern, String options) {
+    return hasOtherSpellings(pattern, options) || pattern.contains("\\G")
+        ? ""
+        : literal(pattern, 0).text();
+  }
+
+  private static boolean hasOtherSpellings(String pattern, String options) {
+    return options.indexOf('i') >= 0 || options.indexOf('x') >= 0 || pattern.indexOf('|') >= 0;
   }
 
   private static LiteralPrefix literal(String pattern, int start) {

@@ -29,6 +29,11 @@ public final class Matches {
     return false;
   }
 
+  /** Whether a match begins exactly there; only for a pattern without alternatives to skip. */
+  boolean beginsAt(int index) {
+    return matcher.useAnchoringBounds(false).region(index, matcher.regionEnd()).lookingAt();
+  }
+
   /** After an empty match Java moves on by one char, which may be half a character. */
   private boolean findAny() {
     boolean splits =

@@ -24,6 +24,9 @@ public final class RegexProgram {
 
   private static final int WORK_PER_COMPILED_CHARACTER = 64;
 
+  /** Enough to rule out most places, and few enough that looking for them stays linear. */
+  private static final int MAX_START_CHARACTERS = 8;
+
   private final String pattern;
   private final String options;
   private final Operation operation;
@@ -33,6 +36,7 @@ public final class RegexProgram {
   private final List<Integer> skips;
   private final LiteralPrefix prefix;
   private final byte[] prefixBytes;
+  private final String matchStart;
 
   private RegexProgram(String pattern, String options, boolean ofIndex, Operation operation) {
     this.pattern = pattern;
@@ -47,6 +51,8 @@ public final class RegexProgram {
     this.skips = translated.skips();
     this.prefix = LiteralPrefix.of(pattern, options);
     this.prefixBytes = prefix.text().getBytes(StandardCharsets.UTF_8);
+    String start = skips.isEmpty() ? LiteralPrefix.ofMatches(pattern, options) : "";
+    this.matchStart = start.substring(0, Math.min(start.length(), MAX_START_CHARACTERS));
   }
 
   /**
@@ -141,7 +147,23 @@ public final class RegexProgram {
         return true;
       }
     }
-    return run(InterruptibleText.of(text, operation), Matches::find);
+    InterruptibleText searched = InterruptibleText.of(text, operation);
+    if (matchStart.isEmpty()) {
+      return run(searched, Matches::find);
+    }
+    meter.step();
+    int first = searched.indexOf(matchStart, 0);
+    return first >= 0 && run(searched, matches -> matchesFrom(first, searched, matches));
+  }
+
+  /** Java would try the pattern at every character. */
+  private boolean matchesFrom(int first, InterruptibleText text, Matches matches) {
+    for (int at = first; at >= 0; at = text.indexOf(matchStart, at + 1)) {
+      if (matches.beginsAt(at)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean startsWithPrefix(Value text) {
