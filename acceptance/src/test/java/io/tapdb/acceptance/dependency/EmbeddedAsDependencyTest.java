@@ -3,6 +3,7 @@ package io.tapdb.acceptance.dependency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.acceptance.packages.Packages;
 import io.tapdb.server.process.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,10 +12,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: programs outside of this build use the embedded set as the README says, and unharmed. */
 @Tag("full")
+@ExtendWith(Packages.Shared.class)
 class EmbeddedAsDependencyTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   private static final String JAR = "tapdb-embedded-" + Version.TEXT + ".jar";
@@ -45,23 +48,23 @@ class EmbeddedAsDependencyTest {
         .containsPattern("Tests run: [1-9], Failures: 0, Errors: 0, Skipped: 0");
   }
 
-  private void installTheJar() throws IOException {
+  private void installTheJar(Packages packages) throws IOException {
     Path jar = ROOT.resolve("embedded/target/" + JAR);
     Assumptions.assumeTrue(Files.exists(jar), "there is no jar; run mvn package -pl embedded -am");
-    Files.copy(jar, directory.resolve(JAR));
+    Files.copy(packages.file(JAR), directory.resolve(JAR));
     type(directory, "README.md", "mvn install:install-file");
   }
 
   @Test
-  void theExamplePassesWithTheJar() throws IOException {
-    installTheJar();
+  void theExamplePassesWithTheJar(Packages packages) throws IOException {
+    installTheJar(packages);
     testExample("README.md", "embedded-junit");
   }
 
   @Test
   @Tag("soak")
-  void springBootHasItsOwnVersionsOfTheLibraries() throws IOException {
-    installTheJar();
+  void springBootHasItsOwnVersionsOfTheLibraries(Packages packages) throws IOException {
+    installTheJar(packages);
     testExample("docs/embedded.md", "embedded-spring");
   }
 

@@ -93,7 +93,7 @@ public final class Packages implements AutoCloseable {
   }
 
   /** The package whose name has this ending. */
-  Path file(String ending) throws IOException {
+  public Path file(String ending) throws IOException {
     try (Stream<Path> all = Files.list(MADE)) {
       return all.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
     }
