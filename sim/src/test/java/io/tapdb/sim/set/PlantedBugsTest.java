@@ -61,13 +61,13 @@ class PlantedBugsTest {
   void forgettingTheVoteAtARestartIsFound() {
     Strategies forgetful = Strategies.HONEST.with(PlantedBugsTest::forgetVote);
     // the term is forgotten too, so entries of a replaced primary are accepted
-    assertFound(forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
+    assertFound(5, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
   }
 
   /** What a failed sync left readable is regarded as durable at the next start. */
   @Test
   void trustingTheCacheAfterARestartIsFound() {
-    assertFound(Strategies.HONEST.with(MemoryDisk::skipEqualWrites), "DurableIsOnDisk");
+    assertFound(13, Strategies.HONEST.with(MemoryDisk::skipEqualWrites), "DurableIsOnDisk");
   }
 
   private static void forgetVote(MemoryDisk disk) throws IOException {

@@ -87,7 +87,7 @@ class PlantedLinkBugsTest {
           }
         };
     assertFound(
-        5, SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
+        12, SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
   }
 
   /** Both ends leave expiry out, so both have to be broken. */

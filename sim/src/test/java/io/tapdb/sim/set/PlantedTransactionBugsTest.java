@@ -89,7 +89,7 @@ class PlantedTransactionBugsTest {
           }
         };
     PlantedBugsTest.assertFound(
-        13,
+        18,
         settings ->
             settings
                 .with(SetSimulation.Feature.TWO_PRIMARIES)
@@ -107,7 +107,7 @@ class PlantedTransactionBugsTest {
           }
         };
     PlantedBugsTest.assertFound(
-        15,
+        25,
         settings ->
             settings
                 .with(SetSimulation.Feature.RETURNING_PRIMARY)
