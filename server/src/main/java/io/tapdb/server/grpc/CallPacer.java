@@ -16,7 +16,7 @@ import java.util.Queue;
  * a frame or with its read, so slicing costs no copy. Confined to that loop.
  */
 final class CallPacer extends ChannelInboundHandlerAdapter {
-  static final int SLICE_FRAMES = 32;
+  static final int SLICE_FRAMES = 8;
 
   /** A frame begins with the length of what follows its header, in so many bytes. */
   private static final int LENGTH_BYTES = 3;

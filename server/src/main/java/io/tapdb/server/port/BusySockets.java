@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * thousand of them than behind one. Confined to that loop.
  */
 final class BusySockets {
-  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
+  static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
   private final EventLoop loop;
   private final LongSupplier nanos;

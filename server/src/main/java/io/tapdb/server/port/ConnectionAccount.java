@@ -35,8 +35,8 @@ import java.util.function.Predicate;
  *
  * <p>No reply is free, whether it is the first of its call or of its connection. So a thousand
  * calls or a thousand connections together hold no more than the limit and the overdraft, apart
- * from twice {@link ConnectionMemory#STEP_BYTES} in each direction of a connection, and what is on
- * its way through one round of the event loop ({@link WriteMeter}).
+ * from twice {@link ConnectionMemory#STEP_BYTES} in each direction of a connection, and what waits
+ * for its turn on the event loop ({@link WriteMeter}).
  */
 public final class ConnectionAccount {
   static final long OVERDRAFT_BYTES = 64L << 20;

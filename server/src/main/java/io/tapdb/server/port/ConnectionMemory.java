@@ -197,12 +197,16 @@ public final class ConnectionMemory {
   /** Gives that memory back, after the event loop has metered what was written so far. */
   public void releaseReply(long room) {
     if (room > 0) {
-      soon(
-          () -> {
-            writes.chargeIncomplete();
-            reservedReplies.addAndGet(-room);
-            reservation.shrink(room);
-          });
+      soon(() -> releaseFlushed(room));
+    }
+  }
+
+  /** The same on the event loop after the flush, so that the client's next request comes later. */
+  public void releaseFlushed(long room) {
+    if (room > 0) {
+      writes.chargeIncomplete();
+      reservedReplies.addAndGet(-room);
+      reservation.shrink(room);
     }
   }
 

@@ -105,11 +105,7 @@ public final class PortListener implements AutoCloseable {
     acceptor =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("acceptor", true), NioIoHandler.newFactory());
-    loops =
-        new MultiThreadIoEventLoopGroup(
-            settings.threads(),
-            new DefaultThreadFactory("network", true),
-            NioIoHandler.newFactory());
+    loops = new NetworkLoops(settings.threads());
   }
 
   private BusySockets busyOn(EventLoop loop) {

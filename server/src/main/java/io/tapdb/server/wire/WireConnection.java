@@ -62,6 +62,10 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private boolean awaitsTurn;
   private boolean settlesLater;
   private boolean unflushed;
+
+  /** What is reserved for the replies that wait for the flush. */
+  private long unflushedRoom;
+
   private boolean closed;
 
   WireConnection(WireContext context, Connection connection, Caller caller) {
@@ -147,20 +151,27 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   /** Flushes replies, and reads on if there is room. */
   private void settle() {
     inbox.charge();
+    flush();
     if (closed) {
       if (running == null && !awaitsTurn && !inbox.awaitsOnlyMemory()) {
         discard();
       }
       return;
     }
-    if (unflushed) {
-      unflushed = false;
-      channel.flush();
-    }
     boolean wanted = inbox.bytes() < WAITING_BYTES || inbox.awaitsRest() || readsAhead();
     if (from().config().isAutoRead() != wanted) {
       from().config().setAutoRead(wanted);
     }
+  }
+
+  private void flush() {
+    long room = unflushedRoom;
+    unflushedRoom = 0;
+    if (unflushed && !closed) {
+      unflushed = false;
+      channel.flush();
+    }
+    memory.releaseFlushed(room);
   }
 
   /** Whether to read on, although the inbox is full, to see whether the client is still there. */
@@ -370,8 +381,8 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     running = null;
     unflushed = true;
     ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
+    unflushedRoom += room;
     var unused = channel.write(bytes, channel.voidPromise());
-    memory.releaseReply(room);
   }
 
   /** A compressed reply needs less from here on than it took to make it. */
@@ -385,7 +396,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private void sendInParts(ByteBuf bytes, long room) {
     if (closed || !bytes.isReadable()) {
       bytes.release();
-      memory.releaseReply(room);
+      memory.releaseFlushed(room);
       running = null;
       guarded(this::drain);
       return;
