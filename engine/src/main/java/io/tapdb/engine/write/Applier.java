@@ -141,13 +141,13 @@ final class Applier {
    * @param write the document write of the entry, which has just been applied, or null
    */
   void applyToSession(ParsedLogEntry entry, DocumentWrite write) {
-    SessionId id = entry.session();
-    if (session == null || !session.session().equals(id)) {
+    if (session == null || !entry.isOf(session.session())) {
       rememberSession(entry.opTime());
       try (Snapshot snapshot = store.openUnpublished()) {
-        session = SessionHead.read(snapshot, id);
+        session = SessionHead.read(snapshot, entry.session());
       }
     }
+    SessionId id = session.session();
     if (entry.isTransaction()) {
       noteCommit(session, entry.mark(id), entry.opTime());
     } else if (write == null) {

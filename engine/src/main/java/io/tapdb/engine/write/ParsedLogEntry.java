@@ -24,7 +24,11 @@ public final class ParsedLogEntry {
   private UUID collection;
   private long recordId;
   private long born;
-  private boolean marked;
+  private Doc lsid;
+  private long txnNumber;
+  private int statement;
+  private StatementMark.Image image = StatementMark.Image.NONE;
+  private Doc object;
   private boolean linked;
   private boolean expired;
   private List<ParsedLogEntry> operations;
@@ -38,18 +42,25 @@ public final class ParsedLogEntry {
     this.entry = entry;
     FieldCursor field = entry.fields();
     while (field.next()) {
-      // the remaining fields are read on demand
+      // in one pass, so that the lane, which applies entries one at a time, parses none
       if (field.nameIs("rid")) {
         recordId = field.value().int64();
       } else if (field.nameIs(LogEntryEncoder.BORN)) {
         born = field.value().int64();
       } else if (field.nameIs("lsid")) {
-        marked = true;
+        lsid = field.value().doc();
+      } else if (field.nameIs("txnNumber")) {
+        txnNumber = field.value().int64();
+      } else if (field.nameIs("stmtId")) {
+        statement = field.value().int32();
+      } else if (field.nameIs("needsRetryImage")) {
+        image = StatementMark.Image.named(field.value().string());
       } else if (field.nameIs("op")) {
         op = field.value().string().charAt(0);
       } else if (field.nameIs("ui")) {
         collection = field.type() == BsonTypes.BINARY ? Uuids.of(field.value()) : null;
-        break;
+      } else if (field.nameIs("o")) {
+        object = field.value().doc();
       } else if (field.nameIs(LinkMark.FIELD)) {
         linked = true;
       } else if (field.nameIs(EXPIRED)) {
@@ -94,7 +105,7 @@ public final class ParsedLogEntry {
   /** Whether it contains the operations of a committed transaction, or of a link's task. */
   public boolean isTransaction() {
     return is(LogEntryEncoder.COMMAND)
-        && (marked || linked)
+        && (lsid != null || linked)
         && TransactionEntry.OPERATIONS.equals(object().firstName());
   }
 
@@ -150,29 +161,21 @@ public final class ParsedLogEntry {
 
   /** Whether it belongs to a retryable write or removes the records of a session. */
   boolean concernsSession() {
-    return marked || isSessionRemoval();
+    return lsid != null || isSessionRemoval();
   }
 
   /** The session of the entry. */
   SessionId session() {
-    return SessionId.of(marked ? entry.get("lsid").doc() : object().get("_id").doc());
+    return SessionId.of(lsid != null ? lsid : object.get("_id").doc());
+  }
+
+  /** Whether it belongs to that session; cheaper than comparing {@link #session}. */
+  boolean isOf(SessionId session) {
+    return (lsid != null && lsid.sameBytes(session.lsid())) || session().equals(session);
   }
 
   /** The mark of the statement that made it. */
   StatementMark mark(SessionId session) {
-    FieldCursor field = entry.fields();
-    long txnNumber = 0;
-    int statement = 0;
-    StatementMark.Image image = StatementMark.Image.NONE;
-    while (field.next() && !field.nameIs("op")) {
-      if (field.nameIs("txnNumber")) {
-        txnNumber = field.value().int64();
-      } else if (field.nameIs("stmtId")) {
-        statement = field.value().int32();
-      } else if (field.nameIs("needsRetryImage")) {
-        image = StatementMark.Image.named(field.value().string());
-      }
-    }
     return new StatementMark(session, txnNumber, statement, image);
   }
 
@@ -182,7 +185,7 @@ public final class ParsedLogEntry {
   }
 
   Doc object() {
-    return LogEntryEncoder.object(entry);
+    return object;
   }
 
   /** The wall clock time at which it was logged. */
