@@ -4,10 +4,13 @@ package io.tapdb.replica.command.definition;
 import static io.tapdb.replica.TestNode.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Goal: a time series collection is defined, described and written as in MongoDB 8.0, or with fewer
@@ -124,6 +127,27 @@ class TimeSeriesDefinitionsTest {
     assertThat(show(node.ok("{dropIndexes: 'c', index: '*'}"), "nIndexesWas")).isEqualTo("2");
     assertThat(shown("{listIndexes: 'c'}")).isEqualTo("[]");
     assertThat(values("c")).isEqualTo("[1, 2, 3, 9]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, '[1, 2, 3, 4, 7]', 2", "true, '[1, 2, 3, 4]', 1"})
+  void aMeasurementWithoutADateCostsOnlyItselfUnlessTheBatchIsOrdered(
+      boolean ordered, String stored, int errors) {
+    Doc reply =
+        node.run(
+            "test",
+            """
+            {insert: 'c', documents: [{t: {$date: 4}, v: 4}, {v: 5}, {t: '2023-01-08', v: 6},
+              {t: {$date: 7}, v: 7}], ordered: %s}"""
+                .formatted(ordered));
+    assertThat(reply.get("writeErrors").doc().documents())
+        .hasSize(errors)
+        .allSatisfy(
+            error ->
+                assertThat(error.without("index"))
+                    .hasToString(
+                        "{\"code\": 2, \"errmsg\": \"'t' must be present and contain a valid BSON UTC datetime value\"}"));
+    assertThat(values("c")).isEqualTo(stored);
   }
 
   @Test
