@@ -11,6 +11,7 @@ import io.tapdb.perf.set.NodeCpu.Times;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,9 @@ class KnownOverloadsTest {
 
   @AfterEach
   void stop() {
-    set.close();
+    if (set != null) {
+      set.close();
+    }
   }
 
   @TestFactory
@@ -75,15 +78,20 @@ class KnownOverloadsTest {
   }
 
   private void start(SetShape shape) throws IOException {
-    set = TestCluster.start(directory, shape);
+    set = TestCluster.start(Files.createTempDirectory(directory, "set"), shape);
     node = new Operator(set, 0);
   }
 
-  private Stream<DynamicTest> measured(SetShape shape) throws IOException {
-    start(NodeCpu.withSteadyThreads(shape));
-    cpu = new NodeCpu(set.process(0).pid())::now;
+  /** Each load has a new node, so that no collection is of the garbage of earlier ones. */
+  private Stream<DynamicTest> measured(SetShape shape) {
     return each(
-        Stream.concat(Overload.DEADLY.stream(), Overload.SLOW.stream()), this::serveMeasuring);
+        Stream.concat(Overload.DEADLY.stream(), Overload.SLOW.stream()),
+        overload -> {
+          stop();
+          start(NodeCpu.withSteadyThreads(shape));
+          cpu = new NodeCpu(set.process(0).pid())::now;
+          serveMeasuring(overload);
+        });
   }
 
   /** {@code -Doverload=PATTERN} chooses by name. */
