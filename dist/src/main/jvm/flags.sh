@@ -112,6 +112,8 @@ node_flags() {
   ((heap > memory / 2)) && heap=$((memory / 2))
   # Netty would record the stack trace of every hundredth buffer to find leaks
   flags+=("-Xmx${heap}m" "-Xms$((heap < 64 ? heap : 64))m" -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled)
+  # loading the node's classes would otherwise begin two full collections
+  flags+=(-XX:MetaspaceSize=96m)
   if ((processors < 4)) && ! has_collector; then
     # objects that survive one collection live until the next flush, so they are copied only once
     flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
