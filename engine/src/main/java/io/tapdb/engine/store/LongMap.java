@@ -20,6 +20,12 @@ final class LongMap<T> {
   private static final int NEIGHBOUR_BITS = 6;
   private static final int NEIGHBOURS = (1 << NEIGHBOUR_BITS) - 1;
 
+  /**
+   * From a taken slot to the next one to try. It leaps over a run of neighbours, through which each
+   * key of another run would have to walk; being odd, it reaches every slot.
+   */
+  private static final int STEP = (1 << NEIGHBOUR_BITS) + 1;
+
   private static final class Arrays {
     final long[] keys;
     final Object[] values;
@@ -36,7 +42,7 @@ final class LongMap<T> {
   T get(long key) {
     Arrays now = arrays;
     int mask = now.keys.length - 1;
-    for (int slot = slot(key, mask); ; slot = (slot + 1) & mask) {
+    for (int slot = slot(key, mask); ; slot = (slot + STEP) & mask) {
       Object value = SLOT.getAcquire(now.values, slot);
       if (value == null) {
         return null;
@@ -62,7 +68,7 @@ final class LongMap<T> {
     int mask = into.keys.length - 1;
     int slot = slot(key, mask);
     while (into.values[slot] != null && into.keys[slot] != key) {
-      slot = (slot + 1) & mask;
+      slot = (slot + STEP) & mask;
     }
     boolean isNew = into.values[slot] == null;
     into.keys[slot] = key;
