@@ -3,6 +3,8 @@ package io.tapdb.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.tapdb.document.bson.Json;
 import io.tapdb.replica.ReplicaNode;
 import io.tapdb.server.config.SecurityOptions;
@@ -91,6 +93,11 @@ public final class RunningServer implements AutoCloseable {
             new SecurityOptions(security));
     java.nio.file.Files.createDirectories(directory.resolve("data"));
     return start(options);
+  }
+
+  /** What the pool of network buffers has taken from the system, for all servers in this JVM. */
+  public static long networkBufferBytes() {
+    return ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric().usedDirectMemory();
   }
 
   public int port() {

@@ -9,6 +9,8 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.local.LocalAddress;
 import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.replica.auth.access.AccessControl;
@@ -67,6 +69,8 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .bossEventLoopGroup(port.acceptor())
             .workerEventLoopGroup(new StickyEventLoops(port.loops()))
             .directExecutor()
+            // in gRPC's own, event loops wait for the lock of a worker that clears new memory
+            .withChildOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
             .maxInboundMessageSize(limits.messageBytes() + ENVELOPE_BYTES)
             .flowControlWindow(PacedFlowController.FIRST_WINDOW_BYTES)
             .maxConcurrentCallsPerConnection(limits.connectionCalls())

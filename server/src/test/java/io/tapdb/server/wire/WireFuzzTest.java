@@ -9,7 +9,6 @@ import static io.tapdb.server.wire.WireClient.packed;
 import static io.tapdb.server.wire.WireClient.section;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.PooledByteBufAllocator;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RunningServer;
@@ -61,7 +60,7 @@ class WireFuzzTest {
     try (RunningServer server = RunningServer.start(directory, Map.of());
         WireClient bystander = new WireClient(server.port())) {
       bystander.ok("{insert: 'mine', documents: [{_id: 1}]}");
-      long before = PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory();
+      long before = RunningServer.networkBufferBytes();
       for (long seed = 1; System.nanoTime() < until; seed++) {
         RandomGenerator random = Seeds.random(seed);
         try (WireClient client = new WireClient(server.port())) {
@@ -74,7 +73,7 @@ class WireFuzzTest {
             .as("after seed %s", seed)
             .isEqualTo(1);
       }
-      assertThat(PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory() - before)
+      assertThat(RunningServer.networkBufferBytes() - before)
           .as("memory that was not given back")
           .isLessThan(LEAK_BYTES);
     }
