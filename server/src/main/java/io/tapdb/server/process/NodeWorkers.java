@@ -20,9 +20,6 @@ final class NodeWorkers implements Workers {
   /** A thread holds the document that it has just read, and a few MiB, before it is charged. */
   private static final long HEAP_BYTES_PER_THREAD = 32L << 20;
 
-  /** What the pool of new requests begins with. Short requests come to theirs to read the disk. */
-  private static final int THREADS_PER_PROCESSOR = 2;
-
   /** The pools of clients are this many times as large as those of the reserve. */
   private static final int CLIENT_THREADS_PER_RESERVED = 4;
 
@@ -40,7 +37,8 @@ final class NodeWorkers implements Workers {
       int queue,
       Consumer<Throwable> onFault,
       NodeWorkers reserve) {
-    int few = Math.min(threads, THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
+    // only short requests begin with more threads than processors: they come to read the disk
+    int few = Math.min(threads, Runtime.getRuntime().availableProcessors());
     this.requests =
         new WorkerPool(prefix + "worker-", new Sizes(few, threads, maxThreads), queue, onFault);
     this.brief =

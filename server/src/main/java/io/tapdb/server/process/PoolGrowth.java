@@ -13,10 +13,10 @@ final class PoolGrowth {
   /** How often {@link #next} is to be called. */
   static final int LOOK_MILLIS = 10;
 
-  /** A single look may have spanned a pause of the garbage collector. */
-  private static final int LOOKS_WITHOUT_END = 2;
-
-  /** A task that has run for so many looks in a pool that has not grown is a long one. */
+  /**
+   * A task that has run for so many looks in a pool that has not grown is a long one. Copying the
+   * largest document takes fewer, and a pause of the garbage collector counts as one.
+   */
   private static final int LOOKS_OF_LONG_TASK = 10;
 
   /** The system counts the time of processors in steps of 10 ms. */
@@ -56,14 +56,12 @@ final class PoolGrowth {
     this.endedBefore = ended;
   }
 
-  /** For how many looks a long task has run, whatever others do. */
+  /**
+   * For how many looks a long task has run. Threads that share processors make each other slow,
+   * which must not call for yet more.
+   */
   int looksOfLongTask() {
-    return stretched(LOOKS_OF_LONG_TASK);
-  }
-
-  /** Threads that share processors make each other slow, which must not call for yet more. */
-  private int stretched(int usualLooks) {
-    return usualLooks * size / least;
+    return LOOKS_OF_LONG_TASK * size / least;
   }
 
   /** The size from now on, given the tasks that have ended, that run or wait, and that are long. */
@@ -75,7 +73,7 @@ final class PoolGrowth {
     boolean asks = size < sizes.forWaiting() && looks++ % LOOKS_FOR_IDLENESS == 0;
     // the first answer is about the time before this stretch
     boolean idle = asks && wereIdle.getAsBoolean() && looks > 1;
-    if (pending > size && looksWithoutEnd >= stretched(LOOKS_WITHOUT_END)) {
+    if (pending > size && looksWithoutEnd >= looksOfLongTask()) {
       looksWithoutEnd = 0;
       size = Math.min(2 * size, sizes.max());
     } else if (pending > size && idle) {

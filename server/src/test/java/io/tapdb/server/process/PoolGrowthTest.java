@@ -49,15 +49,14 @@ class PoolGrowthTest {
   @Test
   void longTasksGetThreadsBesideThemWhileOthersWait() {
     assertThat(after(100, 0, 5)).isEqualTo(8);
-    assertThat(after(100, 0, MANY)).isEqualTo(40);
+    assertThat(after(150, 0, MANY)).isEqualTo(40);
   }
 
   @Test
-  void tasksOfSomeTensOfMillisecondsDoNotMakeItGrowOnAndOn() {
+  void tasksOfSomeTensOfMillisecondsAddNone() {
     for (int task = 0; task < 100; task++) {
-      assertThat(after(3, 0, MANY)).isLessThanOrEqualTo(16);
+      assertThat(after(8, 0, MANY)).isEqualTo(4);
       after(1, 1, MANY);
     }
-    assertThat(after(20, 1, MANY)).isEqualTo(4);
   }
 }
