@@ -45,15 +45,13 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
 
   private static final long SLOW_MILLIS = 50;
 
-  /** Long replies are written in parts, which TLS encrypts one at a time. */
-  private static final int PART_BYTES = 256 * 1024;
-
   private final WireContext context;
   private final Connection connection;
   private final Caller caller;
   private final ConnectionMemory memory;
   private final Inbox inbox;
   private ChannelHandlerContext channel;
+  private Outbox outbox;
   private Request running;
   private RunningOperation operation;
   private Request following;
@@ -61,11 +59,6 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   private boolean draining;
   private boolean awaitsTurn;
   private boolean settlesLater;
-  private boolean unflushed;
-
-  /** What is reserved for the replies that wait for the flush. */
-  private long unflushedRoom;
-
   private boolean closed;
 
   WireConnection(WireContext context, Connection connection, Caller caller) {
@@ -79,6 +72,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     channel = added;
+    outbox = new Outbox(added, memory, cause -> exceptionCaught(added, cause));
   }
 
   @Override
@@ -151,7 +145,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   /** Flushes replies, and reads on if there is room. */
   private void settle() {
     inbox.charge();
-    flush();
+    outbox.flush();
     if (closed) {
       if (running == null && !awaitsTurn && !inbox.awaitsOnlyMemory()) {
         discard();
@@ -162,16 +156,6 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     if (from().config().isAutoRead() != wanted) {
       from().config().setAutoRead(wanted);
     }
-  }
-
-  private void flush() {
-    long room = unflushedRoom;
-    unflushedRoom = 0;
-    if (unflushed && !closed) {
-      unflushed = false;
-      channel.flush();
-    }
-    memory.releaseFlushed(room);
   }
 
   /** Whether to read on, although the inbox is full, to see whether the client is still there. */
@@ -373,43 +357,18 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
       elsewhere(
           () -> {
             ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
-            onLoop(() -> wasEncoded(bytes, room));
+            onLoop(() -> outbox.sendLong(bytes, room, this::wasSent));
           },
           () -> memory.releaseReply(room));
       return;
     }
     running = null;
-    unflushed = true;
-    ByteBuf bytes = ReplyWriter.write(channel.alloc(), request, id, reply, next != null);
-    unflushedRoom += room;
-    var unused = channel.write(bytes, channel.voidPromise());
+    outbox.add(ReplyWriter.write(channel.alloc(), request, id, reply, next != null), room);
   }
 
-  /** A compressed reply needs less from here on than it took to make it. */
-  private void wasEncoded(ByteBuf bytes, long room) {
-    long kept = Math.min(room, bytes.capacity());
-    memory.releaseReply(room - kept);
-    sendInParts(bytes, kept);
-  }
-
-  /** Writes each part when the kernel has taken the one before. */
-  private void sendInParts(ByteBuf bytes, long room) {
-    if (closed || !bytes.isReadable()) {
-      bytes.release();
-      memory.releaseFlushed(room);
-      running = null;
-      guarded(this::drain);
-      return;
-    }
-    channel
-        .writeAndFlush(bytes.readRetainedSlice(Math.min(PART_BYTES, bytes.readableBytes())))
-        .addListener(
-            sent -> {
-              if (!sent.isSuccess()) {
-                exceptionCaught(channel, sent.cause());
-              }
-              memory.soon(() -> sendInParts(bytes, room));
-            });
+  private void wasSent() {
+    running = null;
+    guarded(this::drain);
   }
 
   private void refuse(MalformedMessage malformed) {
@@ -432,9 +391,14 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
                 .put("error", String.valueOf(cause.getMessage())));
   }
 
-  private void close() {
+  private void stopAnswering() {
     closed = true;
     following = null;
+    outbox.close();
+  }
+
+  private void close() {
+    stopAnswering();
     discard();
     var unused = channel.close();
   }
@@ -446,8 +410,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext from) {
-    closed = true;
-    following = null;
+    stopAnswering();
     if (running != null && !running.isUnacknowledged() && operation != null) {
       operation.stop(ErrorCode.CLIENT_DISCONNECT);
     }
