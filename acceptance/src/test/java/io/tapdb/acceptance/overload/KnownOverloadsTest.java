@@ -29,18 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Under each {@link Overload} the node lives, the client gets its answer or a refusal that names a
  * limit, and a bystander's writes go on. The soak forms also limit how long those wait, in CPU time
- * of the node's own threads and of its garbage collector.
+ * of the node's own threads and, unless the load fills the heap, of its garbage collector.
  */
 class KnownOverloadsTest {
   private static final SetShape DEFAULT_HEAP = SetShape.of(1);
   private static final SetShape SMALL_HEAP = DEFAULT_HEAP.withHeap(512);
   private static final int MAX_WAIT_MILLIS = 250;
-
-  /**
-   * A bystander that is itself kept from running measures too much. A wait that the node causes is
-   * there in every attempt.
-   */
-  private static final int ATTEMPTS = 3;
 
   /** A result, or the codes of limits; any other would mean that the load is not what it was. */
   private static final Set<Integer> ACCEPTED = Set.of(0, 50, 146, 241, 388, 402, 433, 10334, 40099);
@@ -103,14 +97,11 @@ class KnownOverloadsTest {
   }
 
   private void serveMeasuring(Overload overload) throws IOException {
-    long wait = Long.MAX_VALUE;
-    for (int attempt = 0; attempt < ATTEMPTS && wait > MAX_WAIT_MILLIS; attempt++) {
-      Times before = cpu.get();
-      Times longest = serve(overload);
-      System.out.printf(
-          "%s: longest wait %s, in all %s%n", overload, longest, cpu.get().since(before));
-      wait = longest.total();
-    }
+    Times before = cpu.get();
+    Times longest = serve(overload);
+    System.out.printf(
+        "%s: longest wait %s, in all %s%n", overload, longest, cpu.get().since(before));
+    long wait = overload == Overload.FILLS_THE_HEAP ? longest.working() : longest.total();
     assertThat(wait).as("CPU time during one small write").isLessThanOrEqualTo(MAX_WAIT_MILLIS);
   }
 

@@ -66,6 +66,18 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               <list 19|{create: 'v#+', viewOn: 'v#', pipeline: [{$unionWith: 'v#'}]}>""",
               counted("v19", "{$match: {}}")));
 
+  /** The heap has to be collected as a whole meanwhile, while most of it is live. */
+  static final Overload FILLS_THE_HEAP =
+      of(
+          "the largest array beside a full cache",
+          "<list 5|"
+              + NUMBERED
+              + ">, "
+              + "{update: 'c', updates: [{q: {}, u: {$set: {s: '<text 900|x>'}}, multi: true}]}",
+          counted("c", "{$match: {s: 0}}")
+              + ", "
+              + pipeline("c", "{$group: {_id: 0, all: {$push: '$s'}}}"));
+
   /** The loads that made others wait or cost too much, and costlier forms of the deadly ones. */
   static final List<Overload> SLOW =
       List.of(
@@ -86,15 +98,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                   {update: 'c', updates: [{q: {_id: 1},
                     u: [{$set: {b: {$filter: {input: '$a', cond: {$in: ['$$this', '$a']}}}}}]}]}"""),
               plain("<list 3000|{update: 'c', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}}]}>")),
-          of(
-              "the largest array beside a full cache",
-              "<list 5|"
-                  + NUMBERED
-                  + ">, "
-                  + "{update: 'c', updates: [{q: {}, u: {$set: {s: '<text 900|x>'}}, multi: true}]}",
-              counted("c", "{$match: {s: 0}}")
-                  + ", "
-                  + pipeline("c", "{$group: {_id: 0, all: {$push: '$s'}}}")),
+          FILLS_THE_HEAP,
           of(
               "10,000 collections",
               "<list 10000|{create: 'c#', writeConcern: {w: 1, j: false}}>",
