@@ -7,6 +7,7 @@ import java.util.Arrays;
 /** Reads the records of one segment forward through a buffer. Used by one thread. */
 final class RecordReader {
   private static final int WINDOW_BYTES = 256 * 1024;
+  private static final byte[] ZEROS = new byte[8192];
 
   private final LogFile file;
   private byte[] window = new byte[0];
@@ -71,7 +72,9 @@ final class RecordReader {
 
   /** The same for records of any generation from the oldest to the newest given. */
   long nextCandidate(long from, long limit, int oldest, int newest) throws IOException {
-    for (long offset = from; offset + RecordFormat.HEADER_BYTES <= limit; offset += 8) {
+    for (long offset = afterZeros(from, limit);
+        offset + RecordFormat.HEADER_BYTES <= limit;
+        offset = afterZeros(offset + 8, limit)) {
       load(offset, RecordFormat.HEADER_BYTES, limit);
       int payload = RecordFormat.payload(window, at(offset));
       int generation = RecordFormat.generation(window, at(offset));
@@ -87,18 +90,28 @@ final class RecordReader {
 
   /** Whether any byte from the offset to the limit is not zero. */
   boolean hasBytes(long from, long limit) throws IOException {
+    return firstByte(from, limit) < limit;
+  }
+
+  /** Steps over zeros, eight at a time. */
+  private long afterZeros(long from, long limit) throws IOException {
+    return from + ((firstByte(from, limit) - from) & -8L);
+  }
+
+  /** The offset of the first byte that is not zero; if there is none, the limit or beyond. */
+  private long firstByte(long from, long limit) throws IOException {
     long offset = from;
     while (offset < limit) {
-      int length = (int) Math.min(WINDOW_BYTES, limit - offset);
-      load(offset, length, limit);
-      for (int i = at(offset); i < at(offset) + length; i++) {
-        if (window[i] != 0) {
-          return true;
-        }
+      load(offset, 1, limit);
+      int start = at(offset);
+      int length = (int) Math.min(Math.min(ZEROS.length, windowLength - start), limit - offset);
+      int found = Arrays.mismatch(window, start, start + length, ZEROS, 0, length);
+      if (found >= 0) {
+        return offset + found;
       }
       offset += length;
     }
-    return false;
+    return offset;
   }
 
   /** Discards the buffer, since more records may have been written after it was filled. */
