@@ -130,8 +130,22 @@ public final class Json {
 
     @Override
     public void write(char[] chars, int from, int length) {
+      write(new String(chars, from, length), 0, length);
+    }
+
+    /** The library writes strings one character at a time. */
+    @Override
+    public void write(int character) {
+      if (kept.length() >= maxChars) {
+        throw new Full();
+      }
+      kept.append((char) character);
+    }
+
+    @Override
+    public void write(String text, int from, int length) {
       int fitting = (int) Math.min(length, maxChars - kept.length());
-      kept.append(chars, from, fitting);
+      kept.append(text, from, from + fitting);
       if (fitting < length) {
         throw new Full();
       }
