@@ -82,7 +82,21 @@ class_path() {
   class_path=${path//@lib@/$1/lib}
 }
 
-# Lets the JVM find native libraries that a package has unpacked; otherwise each start unpacks them.
+# Unpacks the native library of RocksDB for this machine from the jars in a directory, given the JDK's directory too.
+# Fails on systems that need another file, such as Alpine with its C library.
+unpack_natives() {
+  local library jars=("$1"/lib/rocksdbjni-*.jar)
+  [[ -f ${jars[0]} ]] && ! grep -q 'LIBC="musl"' "$2/release" || return 1
+  case $(uname -sm) in
+    'Linux x86_64') library=librocksdbjni-linux64.so ;;
+    'Linux aarch64') library=librocksdbjni-linux-aarch64.so ;;
+    *) return 1 ;;
+  esac
+  mkdir -p "$1/native"
+  (cd "$1/native" && "$2/bin/jar" --extract --file "${jars[0]}" "$library" && mv "$library" librocksdbjni.so)
+}
+
+# Lets the JVM find the native libraries, if they are unpacked; otherwise each start unpacks them.
 with_natives() {
   [[ -d $1/native ]] && flags+=("-Djava.library.path=$1/native")
   return 0
@@ -115,8 +129,8 @@ start_rehearsal() {
   class_path "$directory"
   node_flags
   with_natives "$directory"
-  TAPDB_MEMBERS='' "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/node" -cp "$class_path" \
-    io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
+  TAPDB_MEMBERS='' "$java_home/bin/java" "${flags[@]}" -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$directory/recording/node" \
+    -cp "$class_path" io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
     </dev/null >"$directory/node.log" 2>&1 9>&- &
   node=$!
   port=
