@@ -110,7 +110,16 @@
       Tests run as nodes do: with the flags that the launcher has where processors are few, but for the size of the
       heap. LauncherFlagsTest compares the two. Nodes that tests start have their flags from the launcher itself.
     -->
-    <argLine>-Xmx1g -XX:-UsePerfData -XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m -XX:MaxNewSize=64m -XX:MetaspaceSize=96m -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:-UseCompactObjectHeaders -XX:+UseTransparentHugePages "@${maven.multiModuleProjectDirectory}/dist/src/main/jvm/modules.flags"</argLine>
+    <argLine>-Xmx1g -XX:-UsePerfData -XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m -XX:MaxNewSize=64m -XX:MetaspaceSize=96m -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:-UseCompactObjectHeaders -XX:+UseTransparentHugePages "@${maven.multiModuleProjectDirectory}/dist/src/main/jvm/modules.flags" ${test.jit}</argLine>
+    <!-- the full tier adds a flag here, but not where a module's tests compute for long -->
+    <test.jit>${full.tier.jit}</test.jit>
+    <full.tier.jit/>
+    <!--
+      Where tests need neither sockets nor timeouts, three classes run at once. A young JVM's optimising compiler
+      would otherwise have one of two cores to itself.
+    -->
+    <tests.at.once>false</tests.at.once>
+    <default.tier>true</default.tier>
     <!-- the modules that decide say false here -->
     <may.touch.the.machine>true</may.touch.the.machine>
 
@@ -596,6 +605,7 @@
               <include>**/*Test.java</include>
             </includes>
             <systemPropertyVariables>
+              <junit.jupiter.execution.parallel.enabled>${tests.at.once}</junit.jupiter.execution.parallel.enabled>
               <tapdb.root>${maven.multiModuleProjectDirectory}</tapdb.root>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
             </systemPropertyVariables>
@@ -662,9 +672,6 @@
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
               </googleJavaFormat>
-              <removeUnusedImports>
-                <engine>google-java-format</engine>
-              </removeUnusedImports>
               <licenseHeader>
                 <content>// SPDX-License-Identifier: Apache-2.0</content>
               </licenseHeader>
@@ -833,6 +840,9 @@
       <properties>
         <excluded.test.groups>soak</excluded.test.groups>
         <test.groups>full</test.groups>
+        <default.tier>false</default.tier>
+        <!-- most of these JVMs drive other processes, or end before the optimising compiler has paid for itself -->
+        <full.tier.jit>-XX:TieredStopAtLevel=1</full.tier.jit>
       </properties>
     </profile>
 
@@ -851,6 +861,7 @@
       <properties>
         <excluded.test.groups/>
         <test.groups>soak</test.groups>
+        <default.tier>false</default.tier>
       </properties>
     </profile>
   </profiles>

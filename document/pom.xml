@@ -15,6 +15,8 @@
 
   <properties>
     <may.touch.the.machine>false</may.touch.the.machine>
+    <tests.at.once>${default.tier}</tests.at.once>
+    <test.jit/>
   </properties>
 
   <dependencies>

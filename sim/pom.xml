@@ -13,6 +13,11 @@
   <name>TapDB sim</name>
   <description>A whole set under virtual time, a hostile network and a forgetful disk.</description>
 
+  <properties>
+    <tests.at.once>${default.tier}</tests.at.once>
+    <test.jit/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.tapdb</groupId>

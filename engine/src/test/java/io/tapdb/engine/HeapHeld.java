@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.util.function.Supplier;
 
-/** How much heap an object uses, as measured by the garbage collector. */
+/** How much heap an object uses, as measured by the garbage collector; for isolated tests. */
 public final class HeapHeld {
   /** The serial collector leaves some garbage in place, but not this many times. */
   private static final int COLLECTIONS = 4;

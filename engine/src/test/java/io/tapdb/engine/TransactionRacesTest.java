@@ -28,8 +28,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What can come between the steps of a statement or a commit, and what must not stay behind. */
+@Isolated("measures the heap")
 class TransactionRacesTest {
   private static final int MEGABYTE = 1 << 20;
 

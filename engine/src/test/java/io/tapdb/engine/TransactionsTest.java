@@ -25,8 +25,10 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Transactions on one engine, against a model that copies all documents. */
+@Isolated("measures the heap")
 class TransactionsTest {
   private static final int IDS = 12;
 

@@ -15,16 +15,23 @@ public final class FinalChecks implements BeforeAllCallback, AfterEachCallback {
   /** Tells code that benchmarks share with tests that it runs in a test. */
   private static final String PROPERTY = "tapdb.finalChecks";
 
-  private static final List<Runnable> WAITING = new ArrayList<>();
+  /** Classes may run at once, each on a thread. The threads that a test starts share its list. */
+  private static final ThreadLocal<List<Runnable>> WAITING =
+      new InheritableThreadLocal<>() {
+        @Override
+        protected List<Runnable> initialValue() {
+          return new ArrayList<>();
+        }
+      };
 
   /** Runs a check at the end of the current test or case. */
   public static synchronized void add(Runnable check) {
-    WAITING.add(check);
+    WAITING.get().add(check);
   }
 
   /** The number of checks that wait. */
   static synchronized int count() {
-    return WAITING.size();
+    return WAITING.get().size();
   }
 
   /** Runs and forgets the checks that were added after that many. */
@@ -33,7 +40,8 @@ public final class FinalChecks implements BeforeAllCallback, AfterEachCallback {
   }
 
   private static synchronized List<Runnable> takeAfter(int kept) {
-    List<Runnable> newer = WAITING.subList(Math.min(kept, WAITING.size()), WAITING.size());
+    List<Runnable> all = WAITING.get();
+    List<Runnable> newer = all.subList(Math.min(kept, all.size()), all.size());
     List<Runnable> taken = List.copyOf(newer);
     newer.clear();
     return taken;
@@ -42,6 +50,8 @@ public final class FinalChecks implements BeforeAllCallback, AfterEachCallback {
   @Override
   public void beforeAll(ExtensionContext tests) {
     System.setProperty(PROPERTY, "true");
+    // a new thread of JUnit has inherited the list of another class
+    WAITING.set(new ArrayList<>());
   }
 
   @Override

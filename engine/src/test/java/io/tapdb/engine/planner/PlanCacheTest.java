@@ -10,7 +10,9 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("measures the heap")
 class PlanCacheTest {
   private static final CollectionEntry COLLECTION =
       new CollectionEntry(new Namespace("test", "c"), new UUID(1, 2), 80, Doc.EMPTY, List.of(), 1);

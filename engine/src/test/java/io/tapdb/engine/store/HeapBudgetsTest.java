@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.engine.HeapHeld;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever is bounded by heap bytes takes about that much, regardless of its entries. */
 @Tag("full")
+@Isolated("measures the heap")
 class HeapBudgetsTest {
   private static final int BUDGET = 24 << 20;
 

@@ -16,8 +16,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("full")
+@Isolated("measures the heap")
 class SeriesMemoryTest {
   private static final int RECORDS = Tables.id(20, Tables.SERIES);
   private static final int ORDER = Tables.seriesOrder(RECORDS);
