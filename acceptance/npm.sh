@@ -12,7 +12,8 @@ fetch_clients() {
   mkdir -p "$modules"
   cmp -s "$wanted" "$modules/package.json" && [[ -d $modules/node_modules ]] && return
   cp "$wanted" "$modules/package.json"
-  npm install --prefix "$modules" --no-audit --no-fund --no-progress --loglevel=error && return
+  # the scripts would compile optional native modules, for SSH and the like
+  npm install --prefix "$modules" --ignore-scripts --no-audit --no-fund --no-progress --loglevel=error && return
   rm -rf "$modules"
   missing="npm could not fetch mongosh and the Node driver"
   return 1

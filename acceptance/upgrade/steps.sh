@@ -80,8 +80,11 @@ restart_with() {
     sleep 0.1
   done
   starting=()
-  at_member "$2" --eval 'while (!/PRIMARY|SECONDARY/.test(rs.status().members.find((one) => one.self).stateStr)) sleep(100)'
-  at_set "$here/catalog.js"
+  # once it has this write, the primary no longer reports the state of the former process
+  at_set --eval "
+    db.getSiblingDB('restarts').all.insertOne({}, {writeConcern: {w: 3}});
+    while (!rs.status().members.some((one) => one.name.endsWith(':$2') && /PRIMARY|SECONDARY/.test(one.stateStr))) sleep(100);
+    $(<"$here/catalog.js")" >/dev/null
   for client in "${clients[@]}"; do
     kill -0 "$client" 2>/dev/null || fail "a client has ended: $(tail -n 5 "$set_directory"/*.client)"
   done

@@ -347,7 +347,7 @@ class EveryCommandTest {
         shell.run(
             """
             for n in {1..50}; do printf '{"shelf": %d, "count": %d}\\n' $((n % 5)) $n; done >few.ndjson
-            tapdb demo --data few.ndjson
+            TAPDB_JAVA_OPTS=-XX:TieredStopAtLevel=1 tapdb demo --data few.ndjson
             """);
 
     assertThat(output).contains("Every check passed.");

@@ -153,7 +153,7 @@ final class RunningDirectories implements AutoCloseable {
           .forEach(i -> FinalValidation.of(() -> clients.get(i)));
     } finally {
       clients.forEach(TapClient::close);
-      inOrder.forEach(ChildProcess::close);
+      inOrder.forEach(ChildProcess::stop);
     }
   }
 }

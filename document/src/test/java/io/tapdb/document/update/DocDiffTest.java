@@ -265,9 +265,9 @@ class DocDiffTest {
     }
     assertThat(diff.length()).isLessThanOrEqualTo(after.length());
     Doc once = DocDiff.apply(before, diff);
-    assertThat(once.sameBytes(after)).as(before + " to " + after + " by " + diff).isTrue();
+    assertThat(once.sameBytes(after)).as("%s to %s by %s", before, after, diff).isTrue();
     Doc twice = DocDiff.apply(once, diff);
-    assertThat(twice.sameBytes(after)).as("twice: " + after + " by " + diff).isTrue();
+    assertThat(twice.sameBytes(after)).as("twice: %s by %s", after, diff).isTrue();
     return true;
   }
 

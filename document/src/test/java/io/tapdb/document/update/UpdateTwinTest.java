@@ -75,8 +75,9 @@ class UpdateTwinTest {
 
   /** Only the filters that the update uses, since unused ones are an error. */
   private static String[] usedFilters(Doc update) {
+    String text = update.toString();
     return FILTERS.keySet().stream()
-        .filter(name -> update.toString().contains("$[" + name + "]"))
+        .filter(name -> text.contains("$[" + name + "]"))
         .map(FILTERS::get)
         .toArray(String[]::new);
   }
@@ -102,16 +103,16 @@ class UpdateTwinTest {
       if (isRenameOntoItself(e)) {
         return;
       }
-      assertThat(expected).as(before + " " + update + ": " + e).isNull();
+      assertThat(expected).as("%s %s: %s", before, update, e).isNull();
       if (compareCodes) {
-        assertThat(e.code().code()).as(before + " " + update + ": " + e).isEqualTo(refusal);
+        assertThat(e.code().code()).as("%s %s: %s", before, update, e).isEqualTo(refusal);
       }
       return;
     }
     applied.incrementAndGet();
-    assertThat(expected).as("refused: " + before + " " + update).isNotNull();
-    assertThat(actual.toString()).as(before + " " + update).isEqualTo(expected.toString());
-    assertThat(actual.sameBytes(expected)).as(before + " " + update).isTrue();
+    assertThat(expected).as("refused: %s %s", before, update).isNotNull();
+    assertThat(actual.toString()).as("%s %s", before, update).isEqualTo(expected.toString());
+    assertThat(actual.sameBytes(expected)).as("%s %s", before, update).isTrue();
     assertThat(actual == before).as("says unchanged").isEqualTo(actual.sameBytes(before));
     assertThat(BsonCheck.problem(actual.bytes(), actual.offset(), actual.length(), 100)).isNull();
   }

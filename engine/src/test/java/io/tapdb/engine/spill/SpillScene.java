@@ -25,6 +25,7 @@ import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -254,11 +255,8 @@ final class SpillScene {
     engine.maintenance().seal();
     engine.maintenance().advanceStable(engine.published());
     flusher.wake();
-    long end = System.nanoTime() + 120_000_000_000L;
-    while (engine.maintenance().statistics().get("sealedLayers") > 0) {
-      check(System.nanoTime() < end, "everything is flushed in time");
-      Thread.onSpinWait();
-    }
+    Eventually.until(
+        "everything is flushed", () -> engine.maintenance().statistics().get("sealedLayers") == 0);
     check(engine.maintenance().statistics().get("spilledLayers") == 0, "no spilled layer is left");
   }
 }

@@ -173,7 +173,8 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private void stop() {
+  /** The same without validating the collections. */
+  public void stop() {
     process.destroy();
     try {
       if (!process.waitFor(20, TimeUnit.SECONDS)) {

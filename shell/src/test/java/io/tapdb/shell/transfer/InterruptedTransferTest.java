@@ -52,7 +52,7 @@ class InterruptedTransferTest {
   private static Process tool(String name, String collection) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-cp", classPath(), Main.class.getName()));
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath(), Main.class.getName()));
     command.addAll(List.of(name, node.uri("test"), "--collection", collection));
     return new ProcessBuilder(command)
         .redirectError(directory.resolve(collection + ".err").toFile())
