@@ -24,6 +24,13 @@ public final class Row {
   /** The types needed to decode the key's values. */
   public byte[] types;
 
+  /** Lets go of what may be large, before a time in which nobody is charged for it. */
+  public void clear() {
+    document = null;
+    key = null;
+    types = null;
+  }
+
   void copy(Row other) {
     recordId = other.recordId;
     document = other.document;

@@ -91,6 +91,12 @@ final class SeriesMergeStage extends Stage {
     return true;
   }
 
+  @Override
+  public void detach() {
+    read.clear();
+    super.detach();
+  }
+
   /** Takes the first row of each series; false if they cannot be merged. */
   private boolean findHeads() {
     PriorityQueue<Head> worstFirst = new PriorityQueue<>(ORDER.reversed());

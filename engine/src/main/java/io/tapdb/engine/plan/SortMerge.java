@@ -140,6 +140,7 @@ public final class SortMerge implements PlanNode {
         }
         if (seen.add(head.row.recordId)) {
           row.copy(head.row);
+          head.row.clear();
           return true;
         }
         stats.duplicatesDropped++;

@@ -73,6 +73,7 @@ final class FindCursor implements QueryCursor {
 
   @Override
   public void detach() {
+    row.clear();
     batches.detach();
     stage.detach();
     reader.detach();

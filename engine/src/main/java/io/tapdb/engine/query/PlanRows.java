@@ -29,6 +29,7 @@ final class PlanRows implements Rows {
 
   /** Closes the current snapshot. */
   void detach() {
+    row.clear();
     stage.detach();
     reader.detach();
   }
