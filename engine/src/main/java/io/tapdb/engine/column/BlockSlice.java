@@ -9,6 +9,8 @@ import java.util.function.IntFunction;
 
 /** The rows of a block from one up to another. */
 record BlockSlice(Block block, byte[] series, int from, int to) implements Slice {
+  private static final int COLUMN_BYTES = 200;
+
   @Override
   public int size() {
     return to - from;
@@ -111,6 +113,17 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
       }
     }
     return false;
+  }
+
+  /** A long measurement has no columns of its own, and is searched as a document. */
+  @Override
+  public long searchWork() {
+    return block.columnCount() + block.bytes().length / block.size();
+  }
+
+  @Override
+  public long decodedBytes() {
+    return 2L * block.bytes().length + (long) COLUMN_BYTES * block.columnCount();
   }
 
   @Override

@@ -48,6 +48,16 @@ record RowSlice(byte[] series, byte[] key, Doc whole) implements Slice {
   }
 
   @Override
+  public long searchWork() {
+    return whole.length();
+  }
+
+  @Override
+  public long decodedBytes() {
+    return 0;
+  }
+
+  @Override
   public long documentBytes() {
     return whole.length();
   }

@@ -39,6 +39,12 @@ public sealed interface Slice permits BlockSlice, RowSlice {
   /** Whether a top-level field is known to have the same bytes in all rows, or to be in none. */
   boolean isConstant(String name);
 
+  /** About how many bytes are looked at to find a field of a row. */
+  long searchWork();
+
+  /** About how much memory it takes beside what is stored, once all its fields are read. */
+  long decodedBytes();
+
   /** False if no row has a number, a date or an ObjectId in a closed range at that dotted path. */
   boolean mayHave(String path, Value low, Value high);
 

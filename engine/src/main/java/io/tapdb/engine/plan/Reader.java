@@ -28,8 +28,8 @@ public class Reader implements AutoCloseable {
   /** What an open cursor of the store takes, mostly outside the heap: a block of each level. */
   private static final int CURSOR_BYTES = 64 << 10;
 
-  /** The same with the decoded columns of a block. */
-  private static final int SERIES_CURSOR_BYTES = 3 * CURSOR_BYTES;
+  /** The same with the decoded columns of a usual block. */
+  static final int SERIES_CURSOR_BYTES = 3 * CURSOR_BYTES;
 
   private final Supplier<ReadView> views;
   private final CollectionEntry collection;

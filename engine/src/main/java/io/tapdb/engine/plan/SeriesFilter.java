@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Always;
@@ -34,8 +35,9 @@ public record SeriesFilter(
     return bounds.metas() != null || bounds.limitsTime() || !ofSeries.isEmpty();
   }
 
-  boolean mayMatch(Slice slice) {
+  boolean mayMatch(Slice slice, WorkMeter meter) {
     for (Span span : spans) {
+      meter.count(slice.searchWork());
       if (!slice.mayHave(span.path().text(), span.low(), span.high())) {
         return false;
       }

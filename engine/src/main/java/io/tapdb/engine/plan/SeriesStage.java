@@ -77,7 +77,8 @@ public final class SeriesStage extends Stage {
     int size = 1 + (found.sameMeta() ? takeFollowing() : 0);
     stats.works += size;
     stats.advanced += size;
-    return new SliceBatch(found.slice(), first, step, size, scan.fields(), meta);
+    return new SliceBatch(
+        found.slice(), first, step, size, scan.fields(), meta, reader.operation().meter());
   }
 
   /** Takes the rows of the part up to one that does not match; returns their number. */

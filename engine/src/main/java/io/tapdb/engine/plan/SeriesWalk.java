@@ -33,6 +33,9 @@ final class SeriesWalk implements SeriesParts {
   private int number;
   private int range;
 
+  /** What the current block takes beyond the usual. */
+  private long blockBytes;
+
   /** The walk continues after this slice, or without one at {@link #bound}. */
   private Slice last;
 
@@ -73,7 +76,7 @@ final class SeriesWalk implements SeriesParts {
           bounds.limitsTime()
               ? inTime(slice, sameMeta)
               : new Part(slice, 0, slice.size(), sameMeta);
-      if (part != null && filter.mayMatch(slice)) {
+      if (part != null && filter.mayMatch(slice, reader.operation().meter())) {
         return part;
       }
     }
@@ -151,11 +154,19 @@ final class SeriesWalk implements SeriesParts {
       }
       if (cursor != null && cursor.next()) {
         last = cursor.slice();
+        holdBlock(Math.max(0, last.decodedBytes() - Reader.SERIES_CURSOR_BYTES));
         return true;
       }
       close();
     }
     return false;
+  }
+
+  private void holdBlock(long bytes) {
+    if (bytes != blockBytes) {
+      reader.hold(bytes - blockBytes);
+      blockBytes = bytes;
+    }
   }
 
   /** Opens what is left of the current range, if anything is. */
@@ -182,6 +193,7 @@ final class SeriesWalk implements SeriesParts {
   @Override
   public void close() {
     if (cursor != null) {
+      holdBlock(0);
       reader.close(cursor);
       cursor = null;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.aggregate.SeriesBatches;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
@@ -15,7 +16,8 @@ import java.util.function.IntFunction;
  * @param step 1, or -1 if they are read backward
  * @param metaField null if the collection has none
  */
-record SliceBatch(Slice slice, int first, int step, int size, Fields fields, String metaField)
+record SliceBatch(
+    Slice slice, int first, int step, int size, Fields fields, String metaField, WorkMeter meter)
     implements SeriesBatches.Batch {
   @Override
   public long time(int row) {
@@ -29,6 +31,7 @@ record SliceBatch(Slice slice, int first, int step, int size, Fields fields, Str
 
   @Override
   public IntFunction<Value> values(String field) {
+    meter.count(slice.searchWork() * size);
     IntFunction<Value> column = slice.values(field);
     return row -> column.apply(first + step * row);
   }
