@@ -143,6 +143,21 @@ class BackstopTest {
   }
 
   @Test
+  void aCursorThatHasAllocatedMuchEndsOnlyIfNobodyHoldsMuch() {
+    node.fill("c", 1, 3, "n: 1");
+    node.ok("{find: 'c', batchSize: 1}");
+    RunningOperation holding = running(MB, 20 * MB);
+    node.node().context().cursors().all().forEach(cursor -> cursor.countBatch(1, holding));
+
+    backstop.collected(live, true);
+    assertThat(status("backstop.ended.cursors")).isEqualTo("0");
+    operations.end(holding);
+    backstop.sample();
+
+    assertThat(status("backstop.ended.cursors")).isEqualTo("1");
+  }
+
+  @Test
   void aCrowdOfSmallOperationsIsThinnedOut() {
     List<RunningOperation> crowd = Stream.generate(() -> running(100, 0)).limit(1000).toList();
 

@@ -70,7 +70,7 @@ public final class CursorReplies {
           open.transaction(invocation.transaction().number());
           invocation.transactionUse().keepsCursor();
         }
-        open.countBatch(count);
+        open.countBatch(count, invocation.operation());
         if (!first.keeping().awaitsData()) {
           open.nanosLeft(invocation.operation().nanosLeft());
         }

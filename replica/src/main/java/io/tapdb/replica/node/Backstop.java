@@ -11,6 +11,7 @@ import io.tapdb.replica.slow.OperationRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Saves the node from memory that was not charged to an account. While {@link HeapPressure} finds
@@ -140,13 +141,20 @@ public final class Backstop {
     if (holders.size() <= MAX_HARMLESS_OPERATIONS) {
       holders.removeIf(each -> each.bytes() < MIN_BYTES);
     }
-    for (OpenCursor each : node.cursors().all()) {
-      if (!each.isInUse() && each.heldBytes() >= MIN_BYTES) {
-        holders.add(new Holder(each.heldBytes(), () -> end(each)));
-      }
+    holders.addAll(idleCursors(OpenCursor::heldBytes));
+    if (holders.isEmpty()) {
+      // most of that is garbage, unless the cursor keeps something that it is not charged for
+      holders.addAll(idleCursors(OpenCursor::allocatedBytes));
     }
     holders.sort(Comparator.comparingLong(Holder::bytes).reversed());
     return holders;
+  }
+
+  private List<Holder> idleCursors(ToLongFunction<OpenCursor> bytes) {
+    return node.cursors().all().stream()
+        .filter(each -> !each.isInUse() && bytes.applyAsLong(each) >= MIN_BYTES)
+        .map(each -> new Holder(bytes.applyAsLong(each), () -> end(each)))
+        .toList();
   }
 
   private void end(RunningOperation operation) {

@@ -10,6 +10,7 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.port.RunningOperation;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -37,6 +38,7 @@ public final class OpenCursor {
   private long lastUsedMillis;
   private long documents;
   private long batches;
+  private long allocatedBytes;
 
   /** What is left of the {@code maxTimeMS} of its query, for all further batches together. */
   private volatile long nanosLeft = Long.MAX_VALUE;
@@ -239,10 +241,16 @@ public final class OpenCursor {
     };
   }
 
-  /** Records a batch with this number of documents. */
-  public synchronized void countBatch(int more) {
+  /** Records a batch with this number of documents, while its maker runs. */
+  public synchronized void countBatch(int more, RunningOperation maker) {
     documents += more;
     batches++;
+    allocatedBytes = Math.max(allocatedBytes, maker.allocatedBytes());
+  }
+
+  /** The most that was allocated for one of its batches, garbage included. */
+  synchronized long allocatedBytes() {
+    return allocatedBytes;
   }
 
   /** What has been read so far. */

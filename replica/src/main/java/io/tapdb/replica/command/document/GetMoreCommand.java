@@ -177,7 +177,7 @@ public final class GetMoreCommand extends Command {
       wait.cancel();
     }
     if (reply == null) {
-      open.countBatch(0);
+      open.countBatch(0, invocation.operation());
       reply = begin();
     }
     replies.next(invocation, open, reply);
@@ -208,7 +208,7 @@ public final class GetMoreCommand extends Command {
       return null;
     }
     replies.counters().documentsReturned.add(count);
-    open.countBatch(count);
+    open.countBatch(count, invocation.operation());
     return reply;
   }
 
