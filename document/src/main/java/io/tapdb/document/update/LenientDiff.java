@@ -2,6 +2,7 @@
 package io.tapdb.document.update;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
@@ -23,18 +24,24 @@ final class LenientDiff {
   /** The least that a null takes in a long array. */
   private static final int NULL_BYTES = 8;
 
+  /** A change with its name and its place in a map. */
+  private static final int CHANGE_BYTES = 160;
+
   /** A change of a field: the letter of its section, and its value there. */
   private record Change(char section, Value value) {}
 
   private final UpdateContext context;
   private final WorkMeter meter;
+  private final MemoryClaim claim;
+  private long changeCount;
 
   /** The elements added to all arrays so far; a few bytes of a diff can ask for millions. */
   private long added;
 
-  LenientDiff(UpdateContext context, WorkMeter meter) {
+  LenientDiff(UpdateContext context, WorkMeter meter, MemoryClaim claim) {
     this.context = context;
     this.meter = meter;
+    this.claim = claim;
   }
 
   Doc document(Doc before, Doc diff) {
@@ -59,22 +66,27 @@ final class LenientDiff {
     return after.build();
   }
 
-  private static Map<String, Change> changes(Doc diff) {
+  private Change change(char section, Value value) {
+    meter.step();
+    claim.resize(++changeCount * CHANGE_BYTES);
+    return new Change(section, value);
+  }
+
+  private Map<String, Change> changes(Doc diff) {
     Map<String, Change> changes = new LinkedHashMap<>();
     FieldCursor section = diff.fields();
     while (section.next()) {
       String name = section.name();
       require(section.value().isDocument(), name);
       if (name.startsWith("s")) {
-        require(changes.put(name.substring(1), new Change('s', section.value())) == null, name);
+        require(changes.put(name.substring(1), change('s', section.value())) == null, name);
         continue;
       }
       require(name.length() == 1 && "duib".contains(name), name);
       FieldCursor field = section.value().doc().fields();
       while (field.next()) {
         require(
-            changes.put(field.name(), new Change(name.charAt(0), field.value())) == null,
-            field.name());
+            changes.put(field.name(), change(name.charAt(0), field.value())) == null, field.name());
       }
     }
     return changes;
@@ -122,8 +134,7 @@ final class LenientDiff {
       require(name.startsWith("u") || (name.startsWith("s") && change.value().isDocument()), name);
       int index = FieldPath.arrayIndex(name.substring(1));
       require(
-          index >= 0 && changes.put(index, new Change(name.charAt(0), change.value())) == null,
-          name);
+          index >= 0 && changes.put(index, change(name.charAt(0), change.value())) == null, name);
       length = Math.max(length, index + 1L);
     }
     Value resized = diff.get("l");

@@ -2,6 +2,8 @@
 package io.tapdb.document.update;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
@@ -34,8 +36,11 @@ public record LoggedUpdate(Doc logged, UpdateOptions options) implements Update 
           ErrorCode.FAILED_TO_PARSE,
           "a logged update has $v: 1 and operators, or $v: 2 and a diff");
     }
-    LenientDiff diff = new LenientDiff(context, options.language().operation().meter());
-    return Replacement.replace(old, diff.document(old, logged.get("diff").doc()), context);
+    Operation operation = options.language().operation();
+    try (MemoryClaim claim = new MemoryClaim(operation)) {
+      LenientDiff diff = new LenientDiff(context, operation.meter(), claim);
+      return Replacement.replace(old, diff.document(old, logged.get("diff").doc()), context);
+    }
   }
 
   private Doc byOperators(Doc old, Doc operators, UpdateContext context) {

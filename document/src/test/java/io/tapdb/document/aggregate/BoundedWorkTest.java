@@ -14,6 +14,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.update.LoggedUpdate;
 import io.tapdb.document.update.QueryLanguage;
 import io.tapdb.document.update.Update;
 import io.tapdb.document.update.UpdateContext;
@@ -22,6 +23,7 @@ import io.tapdb.testkit.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -58,25 +60,27 @@ class BoundedWorkTest {
   }
 
   private static Update update(String text, CountingOperation operation) {
-    return Update.parse(
-        value(text),
-        UpdateOptions.of(
-            new QueryLanguage() {
-              @Override
-              public Predicate<Doc> filter(Doc condition) {
-                return Filters.parse(condition, operation.parsing())::matches;
-              }
+    return Update.parse(value(text), options(operation));
+  }
 
-              @Override
-              public UnaryOperator<Doc> pipeline(Value stages) {
-                throw new AssertionError("no pipeline");
-              }
+  private static UpdateOptions options(CountingOperation operation) {
+    return UpdateOptions.of(
+        new QueryLanguage() {
+          @Override
+          public Predicate<Doc> filter(Doc condition) {
+            return Filters.parse(condition, operation.parsing())::matches;
+          }
 
-              @Override
-              public Operation operation() {
-                return operation;
-              }
-            }));
+          @Override
+          public UnaryOperator<Doc> pipeline(Value stages) {
+            throw new AssertionError("no pipeline");
+          }
+
+          @Override
+          public Operation operation() {
+            return operation;
+          }
+        });
   }
 
   @Test
@@ -356,5 +360,23 @@ class BoundedWorkTest {
             "{$push: {a: {$each: [1, 2], $sort: {" + each(20_000, i -> "f: 1") + "}}}}", operation);
     assertThat(sort.apply(Doc.EMPTY, UpdateContext.at(0, () -> 0)).get("a").doc().size())
         .isEqualTo(2);
+  }
+
+  @Test
+  void theChangesOfALoggedDiffAreChargedAndCounted() {
+    DocWriter logged = new DocWriter().put("$v", 2).open("diff").open("d");
+    IntStream.range(0, 20_000).forEach(i -> logged.put("f" + i, false));
+    Doc diff = logged.close().close().build();
+    Consumer<CountingOperation> applying =
+        operation ->
+            new LoggedUpdate(diff, options(operation))
+                .apply(Doc.EMPTY, UpdateContext.at(0, () -> 0));
+
+    CountingOperation roomy = new CountingOperation();
+    applying.accept(roomy);
+
+    assertThat(roomy.checks()).isGreaterThan(100);
+    assertThat(roomy.memory().bytes()).isZero();
+    failsWith(146, "a diff", () -> applying.accept(new CountingOperation(1 << 20)));
   }
 }
