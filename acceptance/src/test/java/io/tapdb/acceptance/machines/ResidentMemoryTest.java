@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.machines;
 
-import static com.mongodb.client.model.Filters.lt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
@@ -64,9 +63,7 @@ class ResidentMemoryTest {
       load(collection, documents);
       check("loading", megabytes);
       collection.createIndex(new Document("k", 1));
-      // a unique index is built key by key, which would take hours for all
-      IndexOptions some = new IndexOptions().partialFilterExpression(lt("k", documents / 20));
-      collection.createIndex(new Document("u", 1), some.unique(true));
+      collection.createIndex(new Document("u", 1), new IndexOptions().unique(true));
       check("building indexes", megabytes);
       IntStream.range(0, READERS).parallel().forEach(seed -> read(collection, documents, seed));
       check("reading", megabytes);

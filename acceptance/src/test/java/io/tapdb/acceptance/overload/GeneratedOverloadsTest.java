@@ -76,7 +76,7 @@ class GeneratedOverloadsTest {
   @Test
   @Tag("full")
   void aMinuteOfGeneratedRequestsHarmsNoMember() throws IOException {
-    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofSeconds(30), 6);
+    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofMinutes(1), 12);
   }
 
   @Test

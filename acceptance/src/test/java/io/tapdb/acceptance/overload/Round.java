@@ -46,6 +46,11 @@ final class Round {
           {insert: 'deep', documents: [<list 20|{_id: #, n: #, d: <nest 90|1|{d: @}>,
             a: <nest 40|1|[{a: @}]>}>]},
           {insert: 'large', documents: [<list 8|{_id: #, n: #, a: [1, 2, 3], s: '<text 1000000|x>'}>]},
+          {create: 'series', timeseries: {timeField: 't', metaField: 'k'}},
+          {insert: 'series', documents: [<list 2000|{t: {$date: #000}, k: 1, n: #, a: [#, 7]}>,
+            <list 50|{t: {$date: #000}, k: #, n: #, <list 1000|f#: #>}>,
+            <list 3|{t: {$date: #000}, k: 2, n: #, s: '<text 1000000|x>'}>]},
+          {fsync: 1, $db: 'admin'},
           {create: 'tree0', viewOn: 'deep'},
           <list 12|{create: 'tree#+', viewOn: 'tree#', pipeline: [{$unionWith: 'tree#'}]}>""");
 
