@@ -83,17 +83,17 @@ class_path() {
 }
 
 # Unpacks the native library of RocksDB for this machine from the jars in a directory, given the JDK's directory too.
-# Fails on systems that need another file, such as Alpine with its C library.
+# Does nothing on systems that need another file, such as Alpine with its C library.
 unpack_natives() {
   local library jars=("$1"/lib/rocksdbjni-*.jar)
-  [[ -f ${jars[0]} ]] && ! grep -q 'LIBC="musl"' "$2/release" || return 1
+  [[ -f ${jars[0]} ]] && ! grep -q 'LIBC="musl"' "$2/release" || return 0
   case $(uname -sm) in
     'Linux x86_64') library=librocksdbjni-linux64.so ;;
     'Linux aarch64') library=librocksdbjni-linux-aarch64.so ;;
-    *) return 1 ;;
+    *) return 0 ;;
   esac
   mkdir -p "$1/native"
-  (cd "$1/native" && "$2/bin/jar" --extract --file "${jars[0]}" "$library" && mv "$library" librocksdbjni.so)
+  (cd "$1" && "$2/bin/jar" --extract --file "${jars[0]}" "$library" && mv "$library" native/librocksdbjni.so)
 }
 
 # Lets the JVM find the native libraries, if they are unpacked; otherwise each start unpacks them.
