@@ -10,7 +10,9 @@ import io.tapdb.document.bson.Doc;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("measures time")
 class FiltersTest {
   private static Filter parse(String json) {
     return Filters.parse(doc(json), context());
