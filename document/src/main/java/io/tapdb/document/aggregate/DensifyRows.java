@@ -72,8 +72,9 @@ final class DensifyRows extends TransformedRows {
   @Override
   public Doc next() {
     if (waiting == null && !ended) {
-      waiting = pull();
-      ended = waiting == null;
+      Doc next = pull();
+      ended = next == null;
+      waiting = ended ? null : next.compact();
       memory().resize(bytes + (ended ? 0 : waiting.length()));
       completing = ended || takeSortKey(waiting);
     }

@@ -149,8 +149,9 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
         }
         Value value = path.valueIn(row);
         if (value.isArray() && !value.doc().isEmpty()) {
+          row = row.compact();
           memory().resize(row.length());
-          elements = value.doc().fields();
+          elements = path.valueIn(row).doc().fields();
           index = 0;
         } else if (value.isArray()) {
           if (preserve) {

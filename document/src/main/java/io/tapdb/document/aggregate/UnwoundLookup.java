@@ -40,7 +40,8 @@ record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
       }
 
       private boolean join() {
-        row = pull();
+        Doc next = pull();
+        row = next == null ? null : next.compact();
         index = 0;
         memory().resize(row == null ? 0 : row.length());
         matches = row == null ? null : lookup.matches(row, variables, context);

@@ -23,6 +23,12 @@ public final class CurrentOperation implements Operation {
     held.continueIn(next.memory());
   }
 
+  /** Until the next one is passed, the cursor pays for what is held, and no request is kept. */
+  void rest() {
+    held.handOver();
+    current = Operation.UNSTOPPABLE;
+  }
+
   @Override
   public void checkForInterrupt() {
     // through its meter, which may limit the work

@@ -77,7 +77,7 @@ final class FindCursor implements QueryCursor {
     batches.detach();
     stage.detach();
     reader.detach();
-    passed.queryMemory().handOver();
+    passed.rest();
   }
 
   @Override

@@ -208,7 +208,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     open.forEach(PlanRows::detach);
     tables.clear();
     views.detach();
-    operation.queryMemory().handOver();
+    operation.rest();
   }
 
   @Override

@@ -40,6 +40,7 @@ final class PlanRows implements Rows {
 
   @Override
   public void close() {
+    row.clear();
     stage.close();
     reader.close();
   }

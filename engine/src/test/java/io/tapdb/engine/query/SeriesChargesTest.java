@@ -15,6 +15,7 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.store.StoreSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Queries of wide and long measurements are charged, and can be interrupted. */
 @Isolated("measures the heap")
-class SeriesLimitsTest {
+class SeriesChargesTest {
   private static final int LONG_BYTES = 2 << 20;
 
   private final TestEngine engine =
@@ -68,6 +69,7 @@ class SeriesLimitsTest {
     Runnable opening =
         () -> {
           open.add(aggregate("[{$project: " + little + "}]", any));
+          open.add(aggregate("[{$project: " + little + "}, {$sort: {type: 1}}]", any));
           var request = TestEngine.query("{}").withProjection(Json.parse(little));
           open.add(afterOneRow(engine.engine().reads().find(request, false, any), any));
         };
@@ -81,6 +83,22 @@ class SeriesLimitsTest {
             });
 
     assertThat(heap).isLessThan(LONG_BYTES / 2);
+    open.forEach(QueryCursor::close);
+  }
+
+  @Test
+  void anIdleCursorKeepsNeitherItsRequestNorTheRestOfAnUnwoundDocument() {
+    flush("o: {a: [1, 2]}, s: '" + "x".repeat(LONG_BYTES) + "'");
+    Supplier<QueryCursor> opening =
+        () -> {
+          byte[] request = new byte[LONG_BYTES];
+          return aggregate(
+              "[{$match: {s: {$type: 'string'}}}, {$replaceWith: '$o'}, {$unwind: '$a'}]",
+              () -> assertThat(request).isNotEmpty());
+        };
+    List<QueryCursor> open = new ArrayList<>(List.of(opening.get()));
+
+    assertThat(HeapHeld.by(() -> open.add(opening.get()))).isLessThan(LONG_BYTES / 2);
     open.forEach(QueryCursor::close);
   }
 
