@@ -45,6 +45,9 @@ public final class Transactions {
     }
   }
 
+  /** Twice what an open transaction takes with its session, before it has changed anything. */
+  private static final int BYTES_FOR_EACH_OPEN = 2048;
+
   private final CommitLane lane;
   private final VersionStore store;
   private final CatalogHistory catalogs;
@@ -85,6 +88,7 @@ public final class Transactions {
   public Transaction begin(Transaction.Start start) {
     WriteGate gate = lane.gate();
     gate.check();
+    makeRoomForOneMore();
     Transaction begun =
         new Transaction(store, catalogs, gate, start, clock.millis(), memory.open());
     open.add(begun);
@@ -94,6 +98,25 @@ public final class Transactions {
       throw WriteGate.replacedError();
     }
     return begun;
+  }
+
+  /** A transaction without changes is charged nothing, so their number is limited instead. */
+  private void makeRoomForOneMore() {
+    long most = memory.limit() / BYTES_FOR_EACH_OPEN;
+    Transaction oldest;
+    synchronized (open) {
+      if (open.size() < most) {
+        return;
+      }
+      oldest = open.iterator().next();
+    }
+    if (clock.millis() < oldest.endMillis()) {
+      throw new TapdbException(
+          ErrorCode.TEMPORARILY_UNAVAILABLE,
+          most
+              + " transactions are open, the limit for this heap; run the transaction again later");
+    }
+    end(oldest, TransactionEnd.LIFETIME);
   }
 
   /** Takes the writes of a transaction; they are neither logged nor visible to others. */
