@@ -16,6 +16,9 @@ public final class Connection {
    */
   public static final long UNNUMBERED = 0;
 
+  /** Four times what MongoDB takes from a driver. */
+  private static final int MAX_METADATA_BYTES = 2048;
+
   private final long id;
   private final String remote;
   private volatile Doc clientMetadata = Doc.EMPTY;
@@ -143,9 +146,9 @@ public final class Connection {
     return clientMetadata;
   }
 
-  /** Sets the {@code client} metadata. */
+  /** Sets the {@code client} metadata. No account has them, so overlong ones are not kept. */
   public void clientMetadata(Doc metadata) {
-    clientMetadata = metadata.detached();
+    clientMetadata = metadata.length() <= MAX_METADATA_BYTES ? metadata.detached() : Doc.EMPTY;
   }
 
   /**

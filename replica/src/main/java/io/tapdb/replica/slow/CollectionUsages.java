@@ -53,7 +53,7 @@ public final class CollectionUsages {
       return;
     }
     String name = target.string();
-    if (name.length() <= LONGEST_NAME) {
+    if (name.length() <= LONGEST_NAME && operation.database().length() <= LONGEST_NAME) {
       of(new Namespace(operation.database(), name)).add(command, writing, nanos);
     }
   }

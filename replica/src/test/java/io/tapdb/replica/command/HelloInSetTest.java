@@ -5,6 +5,7 @@ import static io.tapdb.replica.TestNode.at;
 import static io.tapdb.replica.TestNode.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.MemberOptions;
@@ -130,6 +131,22 @@ class HelloInSetTest {
     Pending hello = node.begin("admin", await(set.view().counter(), 10_000));
     node.threads().advance(10_000);
     assertThat(show(hello.reply(), "secondary")).isEqualTo("true");
+    assertThat(set.waiting()).isEqualTo(before);
+  }
+
+  @Test
+  void aWaitEndsWithItsClientButNotWithARollback() {
+    set.become(config(), MemberState.SECONDARY, 5);
+    int before = set.waiting();
+    Pending hello = node.begin("admin", await(set.view().counter(), 60_000));
+    node.threads().advance(59_000);
+    assertThat(hello.isDone()).isFalse();
+
+    node.context().operations().killAll(ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE);
+    assertThat(hello.isDone()).isFalse();
+    node.context().operations().killAll(ErrorCode.INTERRUPTED);
+
+    assertThat(show(hello.reply(), "codeName")).contains("Interrupted");
     assertThat(set.waiting()).isEqualTo(before);
   }
 

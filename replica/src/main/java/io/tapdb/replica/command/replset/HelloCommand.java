@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -22,11 +23,15 @@ import io.tapdb.replica.node.ShutdownState;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.port.Workers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * Describes this node, its set and its limits; the first command of every connection.
@@ -46,6 +51,9 @@ public final class HelloCommand extends Command {
 
   private static final int MAX_WIRE_VERSION = 25;
   private static final long LONGEST_WAIT_MILLIS = 60_000;
+  private static final long TIMER_MILLIS = 10_000;
+  private static final Set<AnyErrorCode> UNWANTED =
+      Set.of(ErrorCode.CLIENT_DISCONNECT, ErrorCode.INTERRUPTED, ErrorCode.MAX_TIME_MS_EXPIRED);
 
   private final Membership member;
   private final ShutdownState shutdownState;
@@ -55,6 +63,9 @@ public final class HelloCommand extends Command {
   private final Workers workers;
   private final AccessControl access;
   private final SetFacts facts;
+
+  /** Those that wait are in no queue and no account. */
+  private final AtomicInteger waits = new AtomicInteger();
 
   public HelloCommand(
       Membership member,
@@ -104,6 +115,11 @@ public final class HelloCommand extends Command {
       answer(invocation);
       return;
     }
+    if (waits.get() >= limits.connections()) {
+      throw new TapdbException(
+          ErrorCode.ADMISSION_QUEUE_OVERFLOW,
+          limits.connections() + " requests wait for a change already; try it again later");
+    }
     invocation.operation().markLongPoll();
     long millis = Math.clamp(Numbers.toLong(await), 0, LONGEST_WAIT_MILLIS);
     new Wait(invocation).begin(view.counter(), millis);
@@ -122,25 +138,53 @@ public final class HelloCommand extends Command {
 
   /** A request that waits for a change of the topology or for its timeout. */
   private final class Wait implements Runnable {
-    private final Invocation invocation;
-    private final AtomicBoolean over = new AtomicBoolean();
+    /** Null when it is over: the timer cannot be cancelled, and must not keep the request. */
+    private final AtomicReference<Invocation> waiting;
 
     Wait(Invocation invocation) {
-      this.invocation = invocation;
+      this.waiting = new AtomicReference<>(invocation);
     }
 
     void begin(long counter, long millis) {
-      workers.schedule(millis, this);
+      RunningOperation operation = waiting.get().operation();
+      waits.incrementAndGet();
+      endAfter(millis);
       shutdownState.whenBegun(this);
       member.whenChanged(counter, this);
+      operation.onStop(() -> endIfUnwanted(operation));
+    }
+
+    /** A rollback or a shutdown stops all operations, but this one is there to report them. */
+    private void endIfUnwanted(RunningOperation operation) {
+      try {
+        operation.checkForInterrupt();
+      } catch (TapdbException stopped) {
+        if (UNWANTED.contains(stopped.code())) {
+          end(invocation -> invocation.fail(stopped));
+        }
+      }
+    }
+
+    /** In steps, so that the timers of clients that have gone do not pile up for a minute. */
+    private void endAfter(long millis) {
+      long step = Math.min(millis, TIMER_MILLIS);
+      if (waiting.get() != null) {
+        workers.schedule(step, step == millis ? this : () -> endAfter(millis - step));
+      }
     }
 
     @Override
     public void run() {
-      if (over.compareAndSet(false, true)) {
+      end(HelloCommand.this::answer);
+    }
+
+    private void end(Consumer<Invocation> outcome) {
+      Invocation invocation = waiting.getAndSet(null);
+      if (invocation != null) {
+        waits.decrementAndGet();
         member.forget(this);
         shutdownState.forget(this);
-        invocation.guarded(() -> answer(invocation));
+        invocation.guarded(() -> outcome.accept(invocation));
       }
     }
   }
