@@ -60,6 +60,21 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                   new Recipe(
                       counted("c", "{$match: {$or: [{a: {$lt: 0}}, <list 100000|{a: #}>]}}")))),
           of(
+              "open cursors on large documents",
+              "<list 2|" + ONE_LARGE_DOCUMENT + ">, {fsync: 1, $db: 'admin'}",
+              new Client(
+                  new Manner(Protocol.WIRE, Reading.FIRST_BATCH, 1, 60),
+                  new Recipe(
+                      """
+                      {aggregate: 'one', pipeline: [{$project: {n: {$strLenBytes: '$s'}}}],
+                        cursor: {batchSize: 1}}"""))),
+          of(
+              "upserts with long computed ids",
+              insert("{}"),
+              """
+              {update: 'c', let: {s: '<text 1000000|x>'}, updates: [<list 250|{q: {k: #},
+                u: [{$set: {_id: {$concat: ['#', '$$s']}}}], upsert: true}>]}"""),
+          of(
               "views that branch",
               """
               {insert: 'v0', documents: [{}]},

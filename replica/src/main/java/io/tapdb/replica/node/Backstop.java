@@ -108,8 +108,8 @@ public final class Backstop {
       node.counters().heapShortages.increment();
       warn(LOG_SHORT, "The heap is nearly full; new requests are refused", heapUse());
     }
-    List<Holder> holders = holders();
     ending.removeIf(RunningOperation::hasEnded);
+    List<Holder> holders = holders();
     if (holders.isEmpty() && ending.isEmpty()) {
       act(pressure.nothingToEnd());
       return;
@@ -142,7 +142,7 @@ public final class Backstop {
       holders.removeIf(each -> each.bytes() < MIN_BYTES);
     }
     holders.addAll(idleCursors(OpenCursor::heldBytes));
-    if (holders.isEmpty()) {
+    if (holders.isEmpty() && ending.isEmpty()) {
       // most of that is garbage, unless the cursor keeps something that it is not charged for
       holders.addAll(idleCursors(OpenCursor::allocatedBytes));
     }

@@ -22,6 +22,7 @@ final class BulkResults {
   private final List<Doc> items = new ArrayList<>();
   private final List<Integer> repeated = new ArrayList<>();
   private final ErrorBudget budget;
+  private final UpsertedIds ids;
   private int errors;
   private long inserted;
   private long matched;
@@ -36,7 +37,13 @@ final class BulkResults {
    */
   BulkResults(boolean errorsOnly, Reservation memory) {
     this.budget = new ErrorBudget(memory);
+    this.ids = new UpsertedIds(memory);
     this.errorsOnly = errorsOnly;
+  }
+
+  /** Throws if there is no memory for the results of further updates. */
+  void requireRoom() {
+    ids.charge();
   }
 
   boolean hasErrors() {
@@ -72,6 +79,7 @@ final class BulkResults {
       DocWriter item =
           item(place, result.matched() + (made ? 1 : 0)).put("nModified", (int) result.modified());
       if (made) {
+        ids.add(result.upsertedId());
         item.open("upserted").put("_id", result.upsertedId()).close();
       }
       items.add(item.build());

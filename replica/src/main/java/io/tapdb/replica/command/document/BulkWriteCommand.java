@@ -120,6 +120,7 @@ public final class BulkWriteCommand extends Command {
               listener(step, result -> results.inserted(insert, result)));
         }
         case BulkStep.Update update -> {
+          results.requireRoom();
           services.counters().update.increment();
           writes.update(
               update.statement(),

@@ -140,10 +140,12 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
   private final class Run extends StatementChain<UpdateStatement, UpdateResult> {
     private final List<Integer> upsertIndexes = new ArrayList<>();
     private final List<Value> upsertIds = new ArrayList<>();
+    private final UpsertedIds kept;
     private UpdateResult total = UpdateResult.NONE;
 
     Run(Request<UpdateStatement> request) {
       super(UpdateCommand.this, services.counters().update, request);
+      kept = new UpsertedIds(request.invocation().operation().memory());
     }
 
     @Override
@@ -152,6 +154,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
         UpdateStatement statement,
         Writes.Call call,
         WriteListener<UpdateResult> listener) {
+      kept.charge();
       to.update(statement, call, listener);
     }
 
@@ -161,6 +164,7 @@ public final class UpdateCommand extends StatementCommand<UpdateStatement> {
       if (!result.upsertedId().isMissing()) {
         upsertIndexes.add(index);
         upsertIds.add(result.upsertedId());
+        kept.add(result.upsertedId());
       }
       return result.repeated();
     }
