@@ -118,7 +118,7 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
   /** A long measurement has no columns of its own, and is searched as a document. */
   @Override
   public long searchWork() {
-    return block.columnCount() + block.bytes().length / block.size();
+    return (long) block.columnCount() + block.bytes().length / block.size();
   }
 
   @Override

@@ -37,7 +37,7 @@ final class CursorStream {
   private String collection;
   private boolean idle;
   private boolean ended;
-  private final RequestCancellation interest = new RequestCancellation();
+  private volatile RequestCancellation interest = new RequestCancellation();
   private volatile long askedNanos;
 
   CursorStream(
@@ -64,12 +64,27 @@ final class CursorStream {
 
   private void dispatch(byte[] command) {
     askedNanos = System.nanoTime();
-    interest.setOperation(context.dispatcher().dispatch(connection, database, command, new Sink()));
+    RequestCancellation own = new RequestCancellation();
+    synchronized (this) {
+      interest = own;
+      if (ended) {
+        own.cancel();
+      }
+    }
+    own.setOperation(context.dispatcher().dispatch(connection, database, command, new Sink(own)));
   }
 
   private final class Sink extends ChargedSink {
-    Sink() {
+    private final RequestCancellation own;
+
+    Sink(RequestCancellation own) {
       super(context, call, json);
+      this.own = own;
+    }
+
+    @Override
+    void ended(Doc reply) {
+      own.clearOperation();
     }
 
     @Override

@@ -62,6 +62,7 @@ public final class GrpcFrontEnd implements AutoCloseable {
               PacedFlowController.of(socket, Caller.of(socket));
             });
     calls = new CallConnections(connectionIds);
+    KeptRequests kept = new KeptRequests();
     // calls run on the event loops: a switch to another thread would cost more than most commands
     builder =
         NettyServerBuilder.forAddress(new LocalAddress("tapdb-grpc"))
@@ -79,6 +80,8 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .permitKeepAliveWithoutCalls(true)
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .addTransportFilter(callers)
+            .addStreamTracerFactory(kept)
+            .intercept(kept)
             .intercept(new ConnectionLimitInterceptor(port))
             .addService(
                 ServerInterceptors.intercept(
