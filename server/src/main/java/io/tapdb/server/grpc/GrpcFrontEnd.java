@@ -86,9 +86,9 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .addService(
                 ServerInterceptors.intercept(
                     LenientRequests.of(new TapDbService(context, CallConnections::current)), calls))
-            .addService(health.getHealthService())
-            .addService(ProtoReflectionServiceV1.newInstance())
-            .addService(olderReflection());
+            .addService(LenientRequests.of(health.getHealthService()))
+            .addService(LenientRequests.of(ProtoReflectionServiceV1.newInstance()))
+            .addService(LenientRequests.of(olderReflection()));
     health.setStatus(TapDbGrpc.SERVICE_NAME, ServingStatus.SERVING);
   }
 

@@ -9,6 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.protobuf.services.HealthStatusManager;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -16,6 +17,7 @@ import io.tapdb.proto.v1.TapDbGrpc;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import io.tapdb.testkit.Eventually;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +45,17 @@ class KeptRequestsTest {
       value = value.doc().get(name);
     }
     return Numbers.toLong(value);
+  }
+
+  @Test
+  void unknownFieldsAreDropped() {
+    byte[] unknownField = {15 << 3, 1};
+    Object parsed =
+        LenientRequests.of(new HealthStatusManager().getHealthService())
+            .getMethod(HealthGrpc.getWatchMethod().getFullMethodName())
+            .getMethodDescriptor()
+            .parseRequest(new ByteArrayInputStream(unknownField));
+    assertThat(parsed).isEqualTo(HealthCheckRequest.getDefaultInstance());
   }
 
   @Test
