@@ -60,7 +60,9 @@ public final class CommandDispatcher implements Dispatcher {
       Connection connection, String database, byte[] bytes, ReplySink sink) {
     counters.requests.increment();
     counters.bytesIn.add(bytes.length);
-    RunningOperation operation = operations.begin(connection, bytes.length);
+    // the name beside a command may be of any length until it is checked
+    int requestBytes = Math.max(bytes.length, database == null ? 0 : database.length());
+    RunningOperation operation = operations.begin(connection, requestBytes);
     Invocation invocation = end.begin(operation, sink);
     if (bytes.length <= WouldBlock.SHORT_BYTES) {
       begin(invocation, database, bytes);

@@ -4,6 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.ShortOperation;
@@ -396,6 +397,10 @@ public final class Invocation {
     if (needed == null) {
       send(fields);
     } else {
+      if (fields.size() > WouldBlock.SHORT_BYTES) {
+        // the reply waits here for a majority
+        operation.memory().growAnyway(fields.size());
+      }
       needed.verify(
           why -> {
             if (why == null) {

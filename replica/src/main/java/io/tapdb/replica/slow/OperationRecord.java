@@ -16,6 +16,9 @@ import io.tapdb.replica.port.RunningOperation;
  * Created only if it is logged or profiled.
  */
 public final class OperationRecord {
+  /** Nothing longer is the name of a collection, and a report would copy it for each request. */
+  private static final int MAX_TARGET_BYTES = 1024;
+
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final int MAX_INHERITED_BYTES = 4096;
 
@@ -52,7 +55,7 @@ public final class OperationRecord {
     Value target = operation.command().get(first.equals("getMore") ? "collection" : first);
     return operation.database()
         + "."
-        + (target.isString() && !Secrets.isSecret(first)
+        + (target.isString() && target.length() <= MAX_TARGET_BYTES && !Secrets.isSecret(first)
             ? UriPasswords.mask(target.string())
             : "$cmd");
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
@@ -15,6 +16,8 @@ import io.tapdb.election.view.CoreView.LeaderPhase;
 import io.tapdb.replica.Pending;
 import io.tapdb.replica.ScriptedMembership;
 import io.tapdb.replica.TestNode;
+import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +151,23 @@ class HelloInSetTest {
 
     assertThat(show(hello.reply(), "codeName")).contains("Interrupted");
     assertThat(set.waiting()).isEqualTo(before);
+  }
+
+  @Test
+  void aSocketWithManyWaitsKeepsNoOtherFromWaiting() {
+    set.become(config(), MemberState.SECONDARY, 5);
+    Doc hello = Json.parse(await(set.view().counter(), 1000));
+    int most = Limits.ofHeap(256L << 20).connections();
+    for (int i = 0; i < most; i++) {
+      assertThat(node.begin("admin", hello).isDone()).isFalse();
+    }
+
+    assertThat(show(node.begin("admin", hello).reply(), "code")).isEqualTo("433");
+    Connection other = new Connection(2, "127.0.0.1:50001");
+    assertThat(node.begin(other, "admin", hello.toByteArray()).isDone()).isFalse();
+    node.threads().advance(1000);
+    assertThat(node.begin("admin", hello).isDone()).isFalse();
+    node.threads().advance(1000);
   }
 
   @Test

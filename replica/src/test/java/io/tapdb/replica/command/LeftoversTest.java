@@ -4,6 +4,7 @@ package io.tapdb.replica.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,22 @@ class LeftoversTest {
 
     node.ok("admin", "{hello: 1, client: {application: {name: '" + LONG + "'}}}");
     assertThat(node.connection().clientMetadata().isEmpty()).isTrue();
+  }
+
+  @Test
+  void aReportDoesNotCopyAnImpossibleName() {
+    Doc version = node.ok("admin", "{hello: 1}").get("topologyVersion").doc();
+    String known =
+        "{processId: %s, counter: {$numberLong: '%s'}}"
+            .formatted(version.get("processId"), version.get("counter").int64());
+    node.begin(
+        "admin", "{hello: '" + LONG + "', maxAwaitTimeMS: 1000, topologyVersion: " + known + "}");
+
+    Doc report = node.ok("admin", "{currentOp: 1}");
+
+    assertThat(report.get("inprog").doc().size()).isEqualTo(2);
+    assertThat(report.length()).isLessThan(LONG.length() / 2);
+    node.threads().advance(1000);
   }
 
   @Test

@@ -28,7 +28,9 @@ import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.port.Workers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -53,7 +55,11 @@ public final class HelloCommand extends Command {
   private static final long LONGEST_WAIT_MILLIS = 60_000;
   private static final long TIMER_MILLIS = 10_000;
   private static final Set<AnyErrorCode> UNWANTED =
-      Set.of(ErrorCode.CLIENT_DISCONNECT, ErrorCode.INTERRUPTED, ErrorCode.MAX_TIME_MS_EXPIRED);
+      Set.of(
+          ErrorCode.CLIENT_DISCONNECT,
+          ErrorCode.INTERRUPTED,
+          ErrorCode.MAX_TIME_MS_EXPIRED,
+          ErrorCode.EXCEEDED_MEMORY_LIMIT);
 
   private final Membership member;
   private final ShutdownState shutdownState;
@@ -66,6 +72,9 @@ public final class HelloCommand extends Command {
 
   /** Those that wait are in no queue and no account. */
   private final AtomicInteger waits = new AtomicInteger();
+
+  /** A socket may always have one, so that no client can keep others from monitoring. */
+  private final Map<String, Integer> waitsBySocket = new ConcurrentHashMap<>();
 
   public HelloCommand(
       Membership member,
@@ -115,7 +124,8 @@ public final class HelloCommand extends Command {
       answer(invocation);
       return;
     }
-    if (waits.get() >= limits.connections()) {
+    if (waits.get() >= limits.connections()
+        && waitsBySocket.containsKey(invocation.connection().remote())) {
       throw new TapdbException(
           ErrorCode.ADMISSION_QUEUE_OVERFLOW,
           limits.connections() + " requests wait for a change already; try it again later");
@@ -147,11 +157,17 @@ public final class HelloCommand extends Command {
 
     void begin(long counter, long millis) {
       RunningOperation operation = waiting.get().operation();
-      waits.incrementAndGet();
-      endAfter(millis);
+      count(operation, 1);
       shutdownState.whenBegun(this);
       member.whenChanged(counter, this);
+      endAfter(millis);
       operation.onStop(() -> endIfUnwanted(operation));
+    }
+
+    private void count(RunningOperation operation, int more) {
+      waits.addAndGet(more);
+      waitsBySocket.merge(
+          operation.connection().remote(), more, (a, b) -> a + b == 0 ? null : a + b);
     }
 
     /** A rollback or a shutdown stops all operations, but this one is there to report them. */
@@ -181,7 +197,7 @@ public final class HelloCommand extends Command {
     private void end(Consumer<Invocation> outcome) {
       Invocation invocation = waiting.getAndSet(null);
       if (invocation != null) {
-        waits.decrementAndGet();
+        count(invocation.operation(), -1);
         member.forget(this);
         shutdownState.forget(this);
         invocation.guarded(() -> outcome.accept(invocation));
