@@ -43,7 +43,13 @@ public final class ServerProcess implements AutoCloseable {
    * @param heap value of {@code -Xmx}
    */
   public static ServerProcess launch(String heap, List<String> arguments) throws IOException {
-    List<String> command = TestLauncher.command("start", List.of("-Xmx" + heap));
+    return launch(List.of("-Xmx" + heap), arguments);
+  }
+
+  /** The same with any flags of the JVM. */
+  public static ServerProcess launch(List<String> jvmFlags, List<String> arguments)
+      throws IOException {
+    List<String> command = TestLauncher.command("start", jvmFlags);
     command.addAll(arguments);
     return new ServerProcess(new ProcessBuilder(command).start());
   }

@@ -39,8 +39,9 @@ class ServerProcessTest {
           cursorTimeoutMillis: 12345
         """
             .formatted(data, log));
-    try (ServerProcess node =
-        ServerProcess.launch("256m", List.of("--config", config.toString()))) {
+    // without the build's unpacked library of RocksDB, so that the node has to unpack it
+    List<String> flags = List.of("-Xmx256m", "-Djava.library.path=" + directory);
+    try (ServerProcess node = ServerProcess.launch(flags, List.of("--config", config.toString()))) {
       node.awaitReady();
       assertThat(node.port()).isPositive();
       assertThat(node.out()).as("nothing but the ready line").hasSize(1);
