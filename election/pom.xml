@@ -16,6 +16,7 @@
   <properties>
     <may.touch.the.machine>false</may.touch.the.machine>
     <tests.at.once>${default.tier}</tests.at.once>
+    <test.jit/>
   </properties>
 
   <dependencies>
