@@ -2,8 +2,6 @@
 package io.tapdb.engine.catalog;
 
 import io.tapdb.document.Namespace;
-import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.collation.Collation;
 
 /** Estimates of the heap that the entries of a catalog take. */
 final class HeapSizes {
@@ -19,9 +17,6 @@ final class HeapSizes {
   /** A name is kept twice, in up to two bytes for each character. */
   private static final int CHARACTER_BYTES = 4;
 
-  /** Key patterns, filters and projections of indexes are kept as trees too. */
-  private static final int PARSED_FACTOR = 12;
-
   private HeapSizes() {}
 
   static long of(CollectionEntry collection) {
@@ -33,14 +28,7 @@ final class HeapSizes {
   }
 
   private static long of(IndexEntry index) {
-    long bytes = INDEX_BYTES + 2L * index.spec().length();
-    FieldCursor option = index.spec().fields();
-    while (option.next()) {
-      if (option.value().isDocument() && !option.nameIs(Collation.FIELD)) {
-        bytes += (long) PARSED_FACTOR * option.value().length();
-      }
-    }
-    return bytes;
+    return INDEX_BYTES + 2L * index.spec().length() + index.definition().parsedBytes();
   }
 
   static long of(ViewEntry view) {

@@ -13,6 +13,7 @@ import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.KeySource;
 import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.index.SeriesKeys;
+import io.tapdb.engine.index.SpecCost;
 import java.util.List;
 
 /**
@@ -29,6 +30,7 @@ import java.util.List;
  *     to become so
  * @param sparse whether documents without any of the fields are left out
  * @param hidden whether queries must not use it, although it is maintained and enforced
+ * @param parsedBytes its {@link SpecCost}
  */
 public record IndexDefinition(
     String name,
@@ -40,7 +42,8 @@ public record IndexDefinition(
     boolean unique,
     boolean refusesDuplicates,
     boolean sparse,
-    boolean hidden) {
+    boolean hidden,
+    long parsedBytes) {
 
   /** The index on {@code _id} without a collation, which most collections share. */
   static final IndexDefinition PLAIN_ID =
@@ -76,7 +79,8 @@ public record IndexDefinition(
         unique,
         unique || KeyPatterns.isSet(spec, "prepareUnique"),
         KeyPatterns.isSet(spec, "sparse"),
-        KeyPatterns.isSet(spec, "hidden"));
+        KeyPatterns.isSet(spec, "hidden"),
+        SpecCost.of(spec));
   }
 
   IndexDefinition withFields(List<IndexField> fields) {
@@ -97,7 +101,17 @@ public record IndexDefinition(
 
   private IndexDefinition withKeys(KeySource source) {
     return new IndexDefinition(
-        name, spec, kind, source, partial, collation, unique, refusesDuplicates, sparse, hidden);
+        name,
+        spec,
+        kind,
+        source,
+        partial,
+        collation,
+        unique,
+        refusesDuplicates,
+        sparse,
+        hidden,
+        parsedBytes);
   }
 
   private record NoKeys(List<IndexField> fields) implements KeySource {

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.define.CreateIndexes;
+import io.tapdb.engine.index.SpecCost;
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -77,6 +78,8 @@ public final class CreateIndexesCommand extends Command {
     checkQuorum(arguments);
     // only checked for its type: each specification names its own version
     arguments.number("v", 0);
+    long parsedBytes = specs.stream().mapToLong(SpecCost::checked).sum();
+    invocation.operation().memory().grow(parsedBytes, "the parsed form of the indexes");
     List<Doc> known =
         CreateIndexes.normalized(
             specs,
