@@ -18,8 +18,7 @@ interface Clause {
   /** Where reasons are written: the open document of {@code out}. */
   record Report(DocWriter out, ReportBudget budget, Operation operation) {}
 
-  /** The filter that decides about this part. */
-  Filter filter();
+  boolean matches(Doc document);
 
   /**
    * Writes why this part makes a document invalid.
@@ -31,15 +30,36 @@ interface Clause {
   /** Whether this part is a reason; one that cannot be evaluated always is. */
   default boolean isBroken(Doc document, boolean negated, Report report) {
     try {
-      return filter().matches(document) == negated;
+      return matches(document) == negated;
     } catch (TapdbException failed) {
       report.operation().checkForInterrupt();
       return true;
     }
   }
 
+  /** A part that has no further clauses. */
+  interface Leaf extends Clause {
+    Filter filter();
+
+    @Override
+    default boolean matches(Doc document) {
+      return filter().matches(document);
+    }
+  }
+
   /** {@code $and}, {@code $or} or {@code $nor}. */
-  record Combination(Filter filter, String name, List<Clause> clauses) implements Clause {
+  record Combination(String name, List<Clause> clauses) implements Clause {
+    @Override
+    public boolean matches(Doc document) {
+      boolean decisive = !name.equals("$and");
+      for (Clause each : clauses) {
+        if (each.matches(document) == decisive) {
+          return name.equals("$or");
+        }
+      }
+      return !name.equals("$or");
+    }
+
     @Override
     public void explain(Doc document, boolean negated, Report report) {
       boolean inner = negated != name.equals("$nor");
@@ -64,7 +84,12 @@ interface Clause {
   }
 
   /** {@code $not}. */
-  record Negation(Filter filter, Clause clause) implements Clause {
+  record Negation(Clause clause) implements Clause {
+    @Override
+    public boolean matches(Doc document) {
+      return !clause.matches(document);
+    }
+
     @Override
     public void explain(Doc document, boolean negated, Report report) {
       report.out().put("operatorName", "$not").open("details");
@@ -74,7 +99,7 @@ interface Clause {
   }
 
   /** {@code $jsonSchema}. */
-  record JsonSchema(Filter filter, Schema schema) implements Clause {
+  record JsonSchema(Filter filter, Schema schema) implements Leaf {
     @Override
     public void explain(Doc document, boolean negated, Report report) {
       DocWriter out = report.out().put("operatorName", "$jsonSchema");
@@ -88,7 +113,7 @@ interface Clause {
   }
 
   /** {@code $expr} or another operator that is about the whole document. */
-  record Whole(Filter filter, Doc text) implements Clause {
+  record Whole(Filter filter, Doc text) implements Leaf {
     @Override
     public void explain(Doc document, boolean negated, Report report) {
       DocWriter out = report.out().put("operatorName", text.firstName());

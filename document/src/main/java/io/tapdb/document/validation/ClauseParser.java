@@ -13,11 +13,10 @@ import io.tapdb.document.filter.Filters;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a filter into its clauses. Each is parsed as a filter first, which checks its form. */
+/** Splits a valid filter into its clauses. */
 record ClauseParser(ParseContext context) {
   /** A filter document; several conditions in it are an {@code $and}. */
   Clause document(Doc text) {
-    Filter filter = Filters.parse(text, context);
     List<Clause> clauses = new ArrayList<>();
     FieldCursor field = text.fields();
     while (field.next()) {
@@ -27,23 +26,24 @@ record ClauseParser(ParseContext context) {
         clauses.add(topLevel(field.name(), field.value()));
       }
     }
-    return all(filter, clauses);
+    return all(clauses);
   }
 
-  private static Clause all(Filter filter, List<Clause> clauses) {
+  private static Clause all(List<Clause> clauses) {
     return clauses.size() == 1
         ? clauses.getFirst()
-        : new Clause.Combination(filter, "$and", List.copyOf(clauses));
+        : new Clause.Combination("$and", List.copyOf(clauses));
   }
 
   private Clause topLevel(String name, Value argument) {
+    if (name.equals("$and") || name.equals("$or") || name.equals("$nor")) {
+      return new Clause.Combination(name, documents(argument.doc()));
+    }
     Doc text = single(name, argument);
     Filter filter = Filters.parse(text, context);
-    return switch (name) {
-      case "$and", "$or", "$nor" -> new Clause.Combination(filter, name, documents(argument.doc()));
-      case "$jsonSchema" -> new Clause.JsonSchema(filter, Filters.schemaOf(filter));
-      default -> new Clause.Whole(filter, text);
-    };
+    return name.equals("$jsonSchema")
+        ? new Clause.JsonSchema(filter, Filters.schemaOf(filter))
+        : new Clause.Whole(filter, text);
   }
 
   private List<Clause> documents(Doc array) {
@@ -77,8 +77,7 @@ record ClauseParser(ParseContext context) {
   private Clause negation(String path, Value condition) {
     List<Clause> inner = new ArrayList<>();
     atPath(path, condition, inner);
-    Filter not = Filters.parse(single(path, Value.of(single("$not", condition))), context);
-    return new Clause.Negation(not, all(Filters.parse(single(path, condition), context), inner));
+    return new Clause.Negation(all(inner));
   }
 
   private Clause leaf(String path, String operator, Value condition) {

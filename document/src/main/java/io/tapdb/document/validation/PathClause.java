@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param text the path with this operator; that of a pattern also has the operators next to it
  */
-record PathClause(Filter filter, FieldPath path, String operator, Doc text) implements Clause {
+record PathClause(Filter filter, FieldPath path, String operator, Doc text) implements Clause.Leaf {
   private static final List<String> NUMBERS = List.of("decimal", "double", "int", "long");
 
   /** The operators that test an array as a whole, and not its elements. */

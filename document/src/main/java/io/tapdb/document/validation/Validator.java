@@ -6,7 +6,11 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.expression.ParseCost;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.document.schema.ReportBudget;
 import java.util.stream.Stream;
 
@@ -21,7 +25,11 @@ public final class Validator {
   /** The option that says whether an invalid document is refused or only logged. */
   public static final String ACTION = "validationAction";
 
+  private final Filter filter;
+
+  /** The same conditions as the user wrote them, for explanations. */
   private final Clause root;
+
   private final Operation operation;
   private final boolean moderate;
   private final boolean warns;
@@ -32,7 +40,10 @@ public final class Validator {
    * @throws TapdbException if the filter is not valid
    */
   public Validator(Doc options, ParseContext context) {
-    this.root = new ClauseParser(context).document(options.get(OPTION).doc());
+    Value text = options.get(OPTION);
+    context.cost().add(2 * ParseCost.of(text));
+    this.filter = Filters.parse(text.doc(), context);
+    this.root = new ClauseParser(context).document(text.doc());
     this.operation = context.operation();
     this.moderate = is(options, LEVEL, "moderate");
     this.warns = is(options, ACTION, "warn");
@@ -70,7 +81,7 @@ public final class Validator {
   /** Whether a document is valid; one on which an expression fails is not. */
   public boolean accepts(Doc document) {
     try {
-      return root.filter().matches(document);
+      return filter.matches(document);
     } catch (TapdbException failed) {
       // unless the request has been stopped, or is short of memory
       operation.checkForInterrupt();

@@ -8,6 +8,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionText;
+import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.query.CurrentOperation;
@@ -28,6 +29,8 @@ public final class Validators {
   /** Beyond this, the validators of collections that are rarely written are parsed again. */
   private static final int MAX_IDLE_BYTES = 32 << 20;
 
+  private static final int FORM_BYTES = 512;
+
   /**
    * A parsed validator. It serves one write at a time, and must notice when that one is killed.
    *
@@ -35,17 +38,21 @@ public final class Validators {
    */
   private record Parsed(Validator validator, CurrentOperation operation, boolean reusable) {}
 
+  /** The parsed forms of one validator that are not in use, and the memory of all that it has. */
+  private record Pool(Deque<Parsed> idle, long bytes) {}
+
   private final Queries queries;
 
   /**
-   * The validators that are not in use, by the identity of a collection's options, which is new
-   * with each change of them. There are as many as writes have ever been checked at the same time.
+   * The pools by the identity of a collection's options, which is new with each change of them. One
+   * has as many forms as writes have been checked at the same time. A form for which it has no room
+   * serves one document.
    */
-  private final Cache<Doc, Deque<Parsed>> idle =
+  private final Cache<Doc, Pool> pools =
       Caffeine.newBuilder()
           .weakKeys()
           .maximumWeight(MAX_IDLE_BYTES)
-          .weigher((Doc options, Deque<Parsed> pool) -> bytesOf(options))
+          .weigher((Doc options, Pool pool) -> (int) Math.min(pool.bytes(), MAX_IDLE_BYTES))
           .executor(Runnable::run)
           .build();
 
@@ -61,8 +68,9 @@ public final class Validators {
    */
   void check(
       CollectionEntry collection, Namespace shown, Doc before, Doc after, WriteContext context) {
-    Deque<Parsed> pool = idle.get(collection.options(), options -> new ConcurrentLinkedDeque<>());
-    Parsed parsed = pool.pollFirst();
+    Pool pool =
+        pools.get(collection.options(), options -> new Pool(new ConcurrentLinkedDeque<>(), 0));
+    Parsed parsed = pool.idle().pollFirst();
     if (parsed == null) {
       parsed = parse(collection.options(), context.operation());
     }
@@ -80,22 +88,28 @@ public final class Validators {
       if (parsed.reusable()) {
         // the request must not stay in memory
         parsed.operation().pass(Operation.UNSTOPPABLE);
-        pool.addFirst(parsed);
+        pool.idle().addFirst(parsed);
       }
     }
   }
 
-  /** An estimate; even the largest validator is kept, or each write would parse it. */
-  private static int bytesOf(Doc options) {
-    return (int) Math.min(512 + 8L * options.length(), MAX_IDLE_BYTES / 2);
-  }
-
   private Parsed parse(Doc options, Operation first) {
     CurrentOperation operation = new CurrentOperation(first);
+    ParseContext parsing = queries.parsing(operation);
+    Validator validator = DefinitionParsing.validator(options, parsing);
     Value text = options.get(Validator.OPTION);
-    return new Parsed(
-        DefinitionParsing.validator(options, queries.parsing(operation)),
-        operation,
-        OF_REQUEST.stream().noneMatch(name -> ExpressionText.mentions(text, name)));
+    boolean reusable = OF_REQUEST.stream().noneMatch(name -> ExpressionText.mentions(text, name));
+    return new Parsed(validator, operation, reusable && makeRoom(options, parsing.cost().bytes()));
+  }
+
+  /** The first form may be larger than all others together, or each write would parse it. */
+  private synchronized boolean makeRoom(Doc options, long parsedBytes) {
+    Pool pool = pools.getIfPresent(options);
+    long bytes = FORM_BYTES + parsedBytes;
+    if (pool == null || pool.bytes() + bytes > MAX_IDLE_BYTES * (pool.bytes() == 0 ? 2L : 1)) {
+      return false;
+    }
+    pools.put(options, new Pool(pool.idle(), pool.bytes() + bytes));
+    return true;
   }
 }

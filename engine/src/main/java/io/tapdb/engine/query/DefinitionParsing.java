@@ -6,7 +6,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
-import io.tapdb.document.expression.ParseCost;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.DefinitionParser;
@@ -24,9 +23,7 @@ public record DefinitionParsing(Queries queries, Operation operation) implements
   @Override
   public void checkValidator(Doc options) {
     if (options.has(Validator.OPTION)) {
-      ParseContext parsing = queries.parsing(operation);
-      parsing.cost().add(ParseCost.of(options.get(Validator.OPTION)));
-      var unused = validator(options, parsing);
+      var unused = validator(options, queries.parsing(operation));
     }
   }
 
