@@ -279,6 +279,11 @@ public final class Catalog {
     return nextTable;
   }
 
+  /** How much of the heap the catalogs of the node may take. */
+  public long maxBytes() {
+    return heap.memory().current().limit();
+  }
+
   /** About how much of the heap it takes. */
   long heapBytes() {
     return heap.added() - heap.removed();

@@ -2,22 +2,39 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.MemoryTables;
+import java.util.Set;
 import java.util.UUID;
 
-/** Refuses writes to a collection in memory that is not complete here, or has no room. */
+/**
+ * Refuses writes to a collection in memory that is not complete here, or has no room, and writes
+ * that would fill the heap with users, roles or jobs.
+ */
 final class MemoryRules {
+  /** Every member keeps all their documents, parsed into some five times their size. */
+  private static final Set<Namespace> KEPT_WHOLE =
+      Set.of(
+          new Namespace("admin", "system.users"),
+          new Namespace("admin", "system.roles"),
+          new Namespace("config", "jobs"));
+
+  private static final int FREE_GROWTH_BYTES = 16 << 10;
+
   private final ReadView view;
 
   /** The room that the plan has not used yet; negative before it is known. */
   private long room = -1;
+
+  private long addedToKept;
 
   MemoryRules(ReadView view) {
     this.view = view;
@@ -25,6 +42,9 @@ final class MemoryRules {
 
   /** Checks a change of a document; either version may be null. */
   void checkDocument(CollectionEntry collection, Doc before, Doc after) {
+    if (after != null && Catalog.isOfNode(collection.namespace().database())) {
+      checkKeptWhole(collection, before, after);
+    }
     if (!collection.isInMemory()) {
       return;
     }
@@ -38,6 +58,27 @@ final class MemoryRules {
     if (more > 0) {
       take(more);
     }
+  }
+
+  /** A document that is there may always grow a little, as a job does when it runs. */
+  private void checkKeptWhole(CollectionEntry collection, Doc before, Doc after) {
+    long more = after.length() - (before == null ? 0L : before.length());
+    if ((before != null && more <= FREE_GROWTH_BYTES)
+        || !KEPT_WHOLE.contains(collection.namespace())) {
+      return;
+    }
+    long limit = view.catalog().maxBytes() / 8;
+    boolean isNew = view.catalog().find(collection.uuid()) == null;
+    long stored = isNew ? 0 : view.snapshot().totals(collection.recordTable()).bytes();
+    if (stored + addedToKept + more > limit) {
+      throw new TapdbException(
+          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          collection.namespace()
+              + " is full: its documents may take "
+              + limit
+              + " bytes; remove some, or start the members with a larger --memoryMB");
+    }
+    addedToKept += more;
   }
 
   /** Checks that an index build may go on; its keys count once they are flushed. */

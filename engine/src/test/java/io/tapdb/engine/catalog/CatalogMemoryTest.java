@@ -109,4 +109,18 @@ class CatalogMemoryTest {
     }
     assertThat(memory.earlier().used()).as("only the last").isBetween(10_000L, 12_000L);
   }
+
+  @Test
+  void rolesTakeAnEighthOfTheLimit() {
+    engine.restartWith(memory);
+    Namespace roles = new Namespace("admin", "system.roles");
+    String role = "{a: '" + "x".repeat(LIMIT / 20) + "'}";
+    assertThat(engine.insertInto(roles, role).errors()).isEmpty();
+
+    assertThat(engine.insertInto(roles, role, role).errors())
+        .singleElement()
+        .satisfies(
+            second -> assertThat(second.error()).hasMessageContaining("may take 4000 bytes"));
+    assertThat(engine.insertInto(new Namespace("admin", "c"), role, role, role).errors()).isEmpty();
+  }
 }

@@ -10,6 +10,7 @@ import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.SessionState;
 import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.NodeClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,11 @@ public final class Sessions {
   /** When a session was last used and by which user, and its newest transaction number. */
   private static final class Used {
     private volatile long lastMillis;
-    private volatile Identity user = Identity.NOBODY;
+
+    /** Not the identity, whose privileges are made anew with each change of any user. */
+    private volatile QualifiedName user;
+
+    private volatile List<QualifiedName> roles = List.of();
     private long newest = NO_NUMBER;
 
     /** Records a transaction number; returns the newest one. */
@@ -91,8 +96,9 @@ public final class Sessions {
       found = used.computeIfAbsent(session, id -> new Used());
     }
     found.lastMillis = clock.millis();
-    if (found.user != user && user.uid().sameBytes(session.user())) {
-      found.user = user;
+    if (user.isLoggedIn() && user.uid().sameBytes(session.user())) {
+      found.user = user.name();
+      found.roles = user.roles();
     }
     return found;
   }
@@ -120,10 +126,10 @@ public final class Sessions {
     return expired;
   }
 
-  /** The user of a session as it was when it last used it; nobody if that is not known. */
-  public Identity user(SessionId session) {
+  /** The roles that the user of a session had when it last used it; none if that is not known. */
+  public List<QualifiedName> roles(SessionId session) {
     Used found = used.get(session);
-    return found == null ? Identity.NOBODY : found.user;
+    return found == null ? List.of() : found.roles;
   }
 
   /** The id of each of those sessions, its user, and when it was last used. */
@@ -147,8 +153,8 @@ public final class Sessions {
             .put("uid", uid)
             .close()
             .putDate("lastUse", used.lastMillis);
-    Identity user = used.user;
-    if (user.isLoggedIn()) {
+    QualifiedName user = used.user;
+    if (user != null) {
       row.open("user").put("name", user.toString()).close();
     }
     return row.build();

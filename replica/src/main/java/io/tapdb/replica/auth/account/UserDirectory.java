@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.auth.account;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -15,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** All users and roles at one moment, in memory. Thread-safe; what it shows never changes. */
 public final class UserDirectory {
+  /** Some 20 MB. */
+  private static final int MAX_INHERITED_PRIVILEGES = 50_000;
+
   private final long generation;
   private final boolean hasSchema;
   private final Map<QualifiedName, User> users = new HashMap<>();
@@ -26,7 +30,15 @@ public final class UserDirectory {
   private final Map<String, List<String>> databasesByName = new HashMap<>();
   private final Map<String, QualifiedName> bySubject = new HashMap<>();
   private final Map<String, String> malformed = new TreeMap<>();
-  private final Map<QualifiedName, Account> accounts = new ConcurrentHashMap<>();
+
+  /** By the roles that users name. Each has a copy of the privileges of all that those inherit. */
+  private final Cache<List<QualifiedName>, Inheritance> inherited =
+      Caffeine.newBuilder()
+          .maximumWeight(MAX_INHERITED_PRIVILEGES)
+          .weigher((List<QualifiedName> named, Inheritance all) -> weightOf(all))
+          .executor(Runnable::run)
+          .build();
+
   private final byte[] secret;
 
   /**
@@ -109,7 +121,7 @@ public final class UserDirectory {
   /** The user of that name with what its roles bring, or null. */
   public Account account(QualifiedName name) {
     User user = users.get(name);
-    return user == null ? null : accounts.computeIfAbsent(name, first -> resolve(user));
+    return user == null ? null : resolve(user);
   }
 
   /** The same for the user of a certificate, by its {@link Subjects subject}. */
@@ -118,8 +130,14 @@ public final class UserDirectory {
     return name == null ? null : account(name);
   }
 
+  /** Even the largest is kept, or each of its connections would have a copy. */
+  private static int weightOf(Inheritance all) {
+    int weight = 1 + all.roles().size() + all.grants().byResource().size();
+    return Math.min(weight, MAX_INHERITED_PRIVILEGES / 2);
+  }
+
   private Account resolve(User user) {
-    Inheritance all = Inheritance.of(user.roles(), roles::get);
+    Inheritance all = inherited.get(user.roles(), named -> Inheritance.of(named, roles::get));
     return new Account(
         user,
         Identity.user(user.name(), user.userId(), all.roles(), all.grants(), generation),

@@ -96,7 +96,7 @@ public final class KillAllSessionsCommand extends Command {
     }
     if (pattern.has("roles")) {
       List<QualifiedName> roles = pattern.documents("roles").stream().map(this::role).toList();
-      wanted = wanted.and(session -> roles.stream().anyMatch(sessions.user(session)::hasRole));
+      wanted = wanted.and(session -> roles.stream().anyMatch(sessions.roles(session)::contains));
     }
     return wanted;
   }
