@@ -8,6 +8,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.engine.Engine;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -39,6 +40,11 @@ public final class FeedHolds {
   private static final int MAX_READERS = 2000;
 
   private static final int MAX_NAMESPACES = 1000;
+
+  /** The notes and namespaces of all rows, beyond what each may have anyway. */
+  private static final int MAX_DETAIL_BYTES = 8 << 20;
+
+  private static final int SHORT_DETAIL_BYTES = 1024;
   private static final long MOVE_MILLIS = 10_000;
   private static final long SEEN_MILLIS = 60_000;
   private static final long FORGET_MILLIS = 24 * 3_600_000;
@@ -84,6 +90,22 @@ public final class FeedHolds {
     /** Whether it stands for a {@link FeedReader#leaving} reader; such a row is never stored. */
     private boolean hasLeft() {
       return target.isEmpty() && held.equals(OpTime.NULL);
+    }
+
+    private long detailBytes() {
+      return note.length() + namespaces.stream().mapToLong(each -> 48L + each.length()).sum();
+    }
+
+    /** The short fields of its note stay, since they show that it is a replica. */
+    private Row withoutDetails() {
+      DocWriter brief = new DocWriter();
+      FieldCursor field = note.fields();
+      while (field.next()) {
+        if (brief.size() + field.elementEnd() - field.elementStart() < SHORT_DETAIL_BYTES) {
+          brief.copy(field);
+        }
+      }
+      return new Row(name, target, List.of(), held, lastSeenMillis, brief.build(), user);
     }
 
     Doc toDoc() {
@@ -227,14 +249,27 @@ public final class FeedHolds {
    */
   public synchronized void note(Row row) {
     if (!row.isNamedReader() && admits(row)) {
-      reported.merge(row.name(), row, FeedHolds::newer);
+      reported.merge(row.name(), fitting(row), FeedHolds::newer);
     }
+  }
+
+  /** A row that would make all of them too large keeps its hold, but says little more. */
+  private Row fitting(Row row) {
+    Row known = find(row.name());
+    long bytes = row.detailBytes();
+    boolean fits =
+        bytes <= SHORT_DETAIL_BYTES
+            || (known != null && bytes <= known.detailBytes())
+            || readers().stream().mapToLong(Row::detailBytes).sum() + bytes <= MAX_DETAIL_BYTES;
+    return fits && !row.hasLeft() ? row : row.withoutDetails();
   }
 
   private boolean admits(Row row) {
     Row known = find(row.name());
     if (known == null || known.hasLeft()) {
-      return !row.hasLeft() && whyNoRoom(false, row.user()).isEmpty();
+      // those who have left stay for a while, and are no readers
+      boolean hasPlace = known != null || reported.size() < 2 * MAX_READERS;
+      return hasPlace && !row.hasLeft() && whyNoRoom(false, row.user()).isEmpty();
     }
     if (row.user().isEmpty() || row.user().equals(known.user())) {
       return true;

@@ -80,7 +80,7 @@ final class Link {
     this.uncommitted = new Uncommitted(!id.local());
     this.row = LinkRow.fresh(id);
     this.log = new LinkLog(node.log(), definition);
-    this.pulse = new LinkPulse(node.clock());
+    this.pulse = new LinkPulse(node.clock(), definition.target().kind());
     this.thread = new LinkThread(node, () -> host.tenure(id) == tenure, this::begin, this::fail);
     this.rounds = new Rounds(definition::connect, thread, pulse);
     this.pace = new Pace(definition.target(), node.clock().nanos());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.run;
 
+import io.tapdb.engine.link.LinkKind;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkState;
 import io.tapdb.replica.link.feed.FeedCollection;
@@ -28,9 +29,10 @@ final class LinkPulse {
   private LinkFailure failure;
   private boolean hasStopped;
 
-  LinkPulse(NodeClock clock) {
+  LinkPulse(NodeClock clock, LinkKind kind) {
     this.clock = clock;
-    this.history = new TaskHistory(clock.millis());
+    // no report shows the tasks of other links, of which there may be thousands
+    this.history = new TaskHistory(clock.millis(), kind == LinkKind.CLUSTER);
   }
 
   TaskHistory history() {

@@ -28,20 +28,30 @@ public final class TaskHistory {
   private final Deque<LinkTask> newest = new ArrayDeque<>();
   private final Deque<Second> seconds = new ArrayDeque<>();
   private final long sinceMillis;
+  private final boolean isDetailed;
   private Totals all = Totals.NONE;
   private long failures;
 
-  TaskHistory(long sinceMillis) {
+  /**
+   * An empty history.
+   *
+   * @param isDetailed whether it keeps more than the totals of all, which takes up to 400 KB
+   */
+  TaskHistory(long sinceMillis, boolean isDetailed) {
+    this.isDetailed = isDetailed;
     this.sinceMillis = sinceMillis;
   }
 
   synchronized void add(LinkTask task) {
+    Totals one = new Totals(1, task.operations(), task.costMillis(), task.costMillis());
+    all = all.plus(one);
+    if (!isDetailed) {
+      return;
+    }
     newest.addFirst(task);
     if (newest.size() > KEPT_TASKS) {
       newest.removeLast();
     }
-    Totals one = new Totals(1, task.operations(), task.costMillis(), task.costMillis());
-    all = all.plus(one);
     long second = task.endedMillis() / 1000;
     boolean isSame = !seconds.isEmpty() && seconds.getFirst().number() == second;
     seconds.addFirst(new Second(second, isSame ? seconds.removeFirst().totals().plus(one) : one));

@@ -131,4 +131,18 @@ class FeedHoldsTest {
     assertThat(rows()).hasSize(2);
     assertThat(node.feeds().holds().readers()).isEmpty();
   }
+
+  @Test
+  void largeNotesAreDroppedBeyondTheirShareButTheHoldsStay() {
+    FeedHolds holds = node.feeds().holds();
+    Doc note = Json.parse("{a: '" + "x".repeat(60_000) + "', task: 7}");
+    for (int i = 0; i < 200; i++) {
+      holds.note(new FeedHolds.Row("r" + i, "t", List.of(), OpTime.of(5, 1, 7), 0, note, ""));
+    }
+    assertThat(holds.readers())
+        .hasSize(200)
+        .allMatch(row -> !row.held().equals(OpTime.NULL) && row.note().has("task"))
+        .filteredOn(row -> row.note().has("a"))
+        .hasSizeBetween(130, 140);
+  }
 }
