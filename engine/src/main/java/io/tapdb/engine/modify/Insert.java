@@ -9,6 +9,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.update.DocumentRules;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.request.ErrorBudget;
 import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.request.WriteError;
 import io.tapdb.engine.session.SessionState;
@@ -30,6 +31,9 @@ import java.util.function.LongSupplier;
  * plan holds much memory and no commit takes long; most requests are one part.
  */
 public final class Insert {
+  /** Errors may quote long keys and patterns, and are charged when their part has ended. */
+  private static final int PART_ERROR_BYTES = 1 << 20;
+
   /**
    * The outcome of one part.
    *
@@ -55,6 +59,7 @@ public final class Insert {
   private final WriteListener<InsertResult> listener;
   private final List<WriteError> errors = new ArrayList<>();
   private final List<Integer> repeated = new ArrayList<>();
+  private ErrorBudget budget;
   private int inserted;
 
   /** The first document that no committed part has dealt with. */
@@ -103,7 +108,7 @@ public final class Insert {
     last = at;
     pending = part.next();
     inserted += part.result().inserted();
-    errors.addAll(part.result().errors());
+    keep(part.result().errors());
     repeated.addAll(part.result().repeated());
     if (pending >= given.size() && !part.overCap()) {
       finish();
@@ -112,6 +117,15 @@ public final class Insert {
     listener.partCommitted();
     // not on the lane, which must not wait for the disk
     environment.workers().execute(() -> goOn(part.overCap()));
+  }
+
+  private void keep(List<WriteError> ofPart) {
+    for (WriteError each : ofPart) {
+      if (budget == null) {
+        budget = new ErrorBudget(context.operation().memory());
+      }
+      errors.add(new WriteError(each.index(), budget.trimmed(each.error())));
+    }
   }
 
   /** Whether a part is in the oplog; those of a transaction and of local data are not. */
@@ -200,9 +214,12 @@ public final class Insert {
       List<Integer> executed = new ArrayList<>();
       int count = 0;
       int next = first;
+      long errorBytes = 0;
       context.operation().checkForInterrupt();
       WorkMeter meter = context.operation().meter();
-      for (; next < given.size() && hasRoom(plan, given.get(next)); next++) {
+      for (;
+          next < given.size() && errorBytes < PART_ERROR_BYTES && hasRoom(plan, given.get(next));
+          next++) {
         meter.step();
         meter.pass(given.get(next).length());
         try {
@@ -217,6 +234,7 @@ public final class Insert {
             throw failure;
           }
           refused.add(new WriteError(next, failure));
+          errorBytes += failure.getMessage().length() + failure.details().length();
           next = ordered ? given.size() : next;
         }
       }

@@ -170,7 +170,9 @@ class ManyKeysTest {
     runWorkers();
     assertThat(end.answer.inserted()).isEqualTo(4);
     assertThat(end.answer.errors()).map(WriteError::index).containsExactly(3, 4);
-    assertThat(operations.used()).isZero();
+    long ofErrors =
+        end.answer.errors().stream().mapToLong(each -> 2L * each.error().details().length()).sum();
+    assertThat(operations.used()).isEqualTo(ofErrors);
   }
 
   @Test

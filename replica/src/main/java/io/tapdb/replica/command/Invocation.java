@@ -4,7 +4,6 @@ package io.tapdb.replica.command;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.ShortOperation;
@@ -35,6 +34,8 @@ import java.util.function.Supplier;
 public final class Invocation {
   /** Expected bytes of the last fields of a reply: {@code ok} and the times. */
   private static final int END_BYTES = 192;
+
+  private static final int FREE_RESULT_BYTES = 16 << 10;
 
   private final RunningOperation operation;
   private final Consumer end;
@@ -397,10 +398,7 @@ public final class Invocation {
     if (needed == null) {
       send(fields);
     } else {
-      if (fields.size() > WouldBlock.SHORT_BYTES) {
-        // the reply waits here for a majority
-        operation.memory().growAnyway(fields.size());
-      }
+      holdUntilReply(fields.size());
       needed.verify(
           why -> {
             if (why == null) {
@@ -409,6 +407,13 @@ public final class Invocation {
               sendFailure(why);
             }
           });
+    }
+  }
+
+  /** Charges a result that waits for other members or for the disk; it cannot be refused. */
+  public void holdUntilReply(long bytes) {
+    if (bytes > FREE_RESULT_BYTES) {
+      operation.memory().growAnyway(bytes);
     }
   }
 

@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.DeleteResult;
+import io.tapdb.engine.request.ErrorBudget;
 import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.WriteError;
@@ -59,7 +60,7 @@ final class BulkResults {
     WriteError failure = failures.hasNext() ? failures.next() : null;
     for (int i = 0; i < done; i++) {
       if (failure != null && failure.index() == i) {
-        failed(step.first() + i, failure.error());
+        addError(step.first() + i, budget.shortened(failure.error()));
         failure = failures.hasNext() ? failures.next() : null;
       } else if (!errorsOnly) {
         items.add(item(step.first() + i, 1).build());
@@ -101,13 +102,16 @@ final class BulkResults {
   }
 
   void failed(int place, TapdbException error) {
+    addError(place, budget.trimmed(error));
+  }
+
+  private void addError(int place, TapdbException kept) {
     errors++;
-    TapdbException kept = budget.trimmed(error);
     items.add(
         new DocWriter(256)
             .put("ok", 0.0)
             .put("idx", place)
-            .put("code", error.code().code())
+            .put("code", kept.code().code())
             .put("errmsg", kept.getMessage())
             .copyAll(kept.details())
             .put("n", 0)

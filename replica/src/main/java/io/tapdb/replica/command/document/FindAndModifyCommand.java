@@ -31,7 +31,6 @@ import java.util.Set;
 
 /** Updates or deletes one document and returns it. */
 public final class FindAndModifyCommand extends Command {
-  private static final int FREE_RESULT_BYTES = 16 << 10;
   private static final CommandSpec SPEC =
       CommandSpec.of("findAndModify", "updates or deletes one document and returns it")
           .needs(Action.FIND.onCollection())
@@ -89,10 +88,9 @@ public final class FindAndModifyCommand extends Command {
           @Override
           public void committed(FindAndModifyResult result, OpTime at) {
             invocation.noteWritten();
-            // it stays for as long as the write concern takes
-            if (result.document() != null && result.document().length() > FREE_RESULT_BYTES) {
-              invocation.operation().memory().growAnyway(result.document().length());
-            }
+            invocation.holdUntilReply(
+                (result.document() == null ? 0L : result.document().length())
+                    + result.upsertedId().length());
             acknowledgement.after(
                 invocation, concern, at, () -> reply(invocation, request, result));
           }

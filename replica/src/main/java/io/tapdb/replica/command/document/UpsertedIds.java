@@ -16,6 +16,7 @@ final class UpsertedIds {
 
   private final Reservation memory;
   private long owed;
+  private boolean mayBeOverdrawn;
 
   UpsertedIds(Reservation memory) {
     this.memory = memory;
@@ -24,6 +25,11 @@ final class UpsertedIds {
   /** Never fails, since the document has been written. */
   void add(Value id) {
     owed += id.isMissing() ? 0 : (long) COPIES * id.length();
+    if (owed >= STEP_BYTES) {
+      memory.growAnyway(owed);
+      owed = 0;
+      mayBeOverdrawn = true;
+    }
   }
 
   /**
@@ -32,9 +38,9 @@ final class UpsertedIds {
    * @throws io.tapdb.document.TapdbException if the ids so far leave no room
    */
   void charge() {
-    if (owed >= STEP_BYTES) {
-      memory.grow(owed, "the ids of the upserted documents");
-      owed = 0;
+    if (mayBeOverdrawn) {
+      memory.grow(STEP_BYTES, "the ids of the upserted documents");
+      mayBeOverdrawn = false;
     }
   }
 }

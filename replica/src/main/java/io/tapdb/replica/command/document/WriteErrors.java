@@ -4,6 +4,7 @@ package io.tapdb.replica.command.document;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.request.ErrorBudget;
 import io.tapdb.engine.request.WriteError;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,9 @@ final class WriteErrors {
     errors.add(new WriteError(index, budget.trimmed(error)));
   }
 
-  void addAll(List<WriteError> more) {
-    more.forEach(each -> add(each.index(), each.error()));
+  /** Adds the errors of an insert, which has a budget of its own. */
+  void addAll(List<WriteError> trimmed) {
+    errors.addAll(trimmed);
   }
 
   boolean isEmpty() {

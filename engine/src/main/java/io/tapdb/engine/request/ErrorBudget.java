@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.command.document;
+package io.tapdb.engine.request;
 
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
@@ -10,22 +10,29 @@ import io.tapdb.document.bson.Doc;
  * lose their messages. Further fields, such as the values of a duplicate key, are charged to the
  * request, and left out only if it finds no room.
  */
-final class ErrorBudget {
+public final class ErrorBudget {
   private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
   private final Reservation memory;
   private long messageBytes;
 
-  ErrorBudget(Reservation memory) {
+  public ErrorBudget(Reservation memory) {
     this.memory = memory;
   }
 
   /** The error without what no longer fits. */
-  TapdbException trimmed(TapdbException error) {
-    String message = messageBytes > MAX_MESSAGE_BYTES ? "" : error.getMessage();
+  public TapdbException trimmed(TapdbException error) {
     // they exist once here and once in the reply
     Doc details = memory.tryGrow(2L * error.details().length()) ? error.details() : Doc.EMPTY;
-    messageBytes += message.length();
-    return new TapdbException(error.code(), message, details);
+    return shortened(new TapdbException(error.code(), error.getMessage(), details));
+  }
+
+  /** The same for an error whose further fields are charged already. */
+  public TapdbException shortened(TapdbException error) {
+    if (messageBytes > MAX_MESSAGE_BYTES) {
+      return new TapdbException(error.code(), "", error.details());
+    }
+    messageBytes += error.getMessage().length();
+    return error;
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.command.document;
+package io.tapdb.engine.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
