@@ -4,8 +4,9 @@ package io.tapdb.document.io;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -26,25 +27,15 @@ class SideCallTest {
   }
 
   @Test
-  void aStoppedCallerLeavesBeforeTheCallEnds() {
-    Semaphore abandoned = new Semaphore(1);
-    assertThatThrownBy(() -> SideCall.run(result::join, this::fail, abandoned)).isSameAs(stop);
-    assertThat(abandoned.availablePermits()).isZero();
-    result.complete("unused");
-    abandoned.acquireUninterruptibly();
-  }
+  void aStoppedCallerAlwaysLeavesAndNoCallBeginsBesideTooManyAbandonedOnes() {
+    Set<CompletableFuture<?>> abandoned = ConcurrentHashMap.newKeySet();
+    assertThatThrownBy(() -> SideCall.run(result::join, this::fail, abandoned, 1)).isSameAs(stop);
+    assertThat(abandoned).hasSize(1);
 
-  @Test
-  void aStoppedCallerWaitsIfTooManyCallsAreAbandoned() {
-    int[] checks = {0};
-    Runnable check =
-        () -> {
-          if (++checks[0] == 3) {
-            result.complete("awaited");
-          }
-          fail();
-        };
-    assertThat(SideCall.run(result::join, check, new Semaphore(0))).isEqualTo("awaited");
+    assertThatThrownBy(() -> SideCall.run(() -> "begun", this::fail, abandoned, 1)).isSameAs(stop);
+    assertThat(SideCall.run(result::isDone, () -> result.complete("unused"), abandoned, 1))
+        .isTrue();
+    assertThat(abandoned).isEmpty();
   }
 
   private String fail() {
