@@ -124,7 +124,10 @@ public final class Reads {
     DocWriter specification = new DocWriter();
     // strings may contain characters that are not allowed in field names
     paths.forEach(path -> specification.put(QueryPaths.parse(path).text(), 1));
-    return Projection.stage(specification.build(), queries.parsing(operation));
+    Doc text = specification.build();
+    ParseContext parsing = queries.parsing(operation);
+    parsing.cost().addText(text);
+    return Projection.stage(text, parsing);
   }
 
   /** The number of matching documents. */

@@ -41,7 +41,7 @@ public final class ParseCost {
   /** A compiled pattern, and each of its characters or of the words of a text search. */
   private static final int PATTERN_BYTES = 1024;
 
-  private static final int PATTERN_FACTOR = 64;
+  private static final int PATTERN_FACTOR = 128;
 
   /** Computed constants stay as long as the query, and a short text can ask for many large ones. */
   private static final int MAX_CONSTANT_BYTES = 8 << 20;

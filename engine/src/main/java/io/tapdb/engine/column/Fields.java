@@ -2,13 +2,14 @@
 package io.tapdb.engine.column;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 
 /** The top-level fields that a reader needs of measurements. */
 public final class Fields {
   public static final Fields ALL = new Fields(null);
 
-  /** Null for all. */
+  /** Null for all. Unlike an immutable set, it stays quick if the hashes of names collide. */
   private final Set<String> names;
 
   private Fields(Set<String> names) {
@@ -16,7 +17,7 @@ public final class Fields {
   }
 
   public static Fields of(Collection<String> names) {
-    return new Fields(Set.copyOf(names));
+    return new Fields(new HashSet<>(names));
   }
 
   boolean includes(Column topLevel) {

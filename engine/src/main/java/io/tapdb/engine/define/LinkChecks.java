@@ -14,8 +14,9 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.link.OriginName;
 import io.tapdb.engine.write.PlanBuilder;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Validates the options {@code mirror}, {@code sources} and {@code writable}, and gives them the
@@ -76,15 +77,15 @@ final class LinkChecks {
       throw invalid("a collection can have at most " + LinkOptions.MAX_SOURCES + " sources");
     }
     DocWriter stored = DocWriter.array();
-    List<OriginName> origins = new ArrayList<>();
+    Set<String> origins = new HashSet<>();
     FieldCursor each = given.doc().fields();
     while (each.next()) {
       Doc link = link(target, each.value(), LinkOptions.SOURCES, parser);
       OriginName from = OriginName.stored(link.get("from").string(), target.database());
-      if (origins.stream().anyMatch(from::isSame)) {
+      if (from.spellings().stream().anyMatch(origins::contains)) {
         throw invalid("'sources' names " + from.address() + " twice");
       }
-      origins.add(from);
+      origins.addAll(from.spellings());
       stored.add(link);
     }
     return origins.isEmpty() ? Value.NULL : stored.buildArray();

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -187,7 +188,12 @@ public record OriginName(List<String> hosts, Namespace namespace, String query, 
   /** Whether both name the same collection, as far as their texts show. */
   public boolean isSame(OriginName other) {
     return namespace.equals(other.namespace)
-        && (hosts.equals(other.hosts) || !Collections.disjoint(hosts, other.hosts));
+        && !Collections.disjoint(new HashSet<>(spellings()), other.spellings());
+  }
+
+  /** Its collection on each of its hosts; origins that share one of these are the same. */
+  public List<String> spellings() {
+    return (isRemote() ? hosts : List.of("")).stream().map(host -> host + "/" + namespace).toList();
   }
 
   /** The text without its options. */

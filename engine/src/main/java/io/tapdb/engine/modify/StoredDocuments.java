@@ -4,6 +4,7 @@ package io.tapdb.engine.modify;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.expression.ParseContext;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.query.Queries;
@@ -48,7 +49,9 @@ public final class StoredDocuments {
 
   /** A query's filter as a test of documents. */
   public Predicate<Doc> filter(Doc condition) {
-    return context.language(context.queries().parsing(context.operation())).filter(condition);
+    ParseContext parsing = context.queries().parsing(context.operation());
+    parsing.cost().addText(condition);
+    return context.language(parsing).filter(condition);
   }
 
   /** The largest record id of the documents in a collection; 0 if it has none. */

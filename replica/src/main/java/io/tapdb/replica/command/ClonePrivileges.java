@@ -66,7 +66,9 @@ public final class ClonePrivileges {
     if (!namespace.equals(Job.STORED)) {
       return document;
     }
-    checkJob(new Job(document, ZoneOffset.UTC).checkState(), invocation);
+    Job job = new Job(document, ZoneOffset.UTC).checkState();
+    checkJob(job, invocation);
+    job.steps().forEach(step -> step.checkQuery(invocation.work()));
     return Job.signed(document, invocation.author());
   }
 }

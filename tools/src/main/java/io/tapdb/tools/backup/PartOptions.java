@@ -2,6 +2,7 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -86,7 +87,9 @@ final class PartOptions {
     Doc given =
         options.put("timezone", timezone == null ? Value.MISSING : Value.of(timezone)).build();
     DocWriter trial = new DocWriter().put("cloneCollection", "a.b").put("from", "c.d");
-    var unused = CloneRequest.parse(trial.copyAll(given).build(), field -> false);
+    var unused =
+        CloneRequest.parse(trial.copyAll(given).build(), field -> false)
+            .checkQuery(Operation.UNSTOPPABLE);
     return given;
   }
 }

@@ -61,7 +61,9 @@ public final class CloneCommands {
     return new Command(spec) {
       @Override
       public void run(Invocation invocation) {
-        CloneRequest request = CloneRequest.parse(invocation.command(), Arguments::isGeneric);
+        CloneRequest request =
+            CloneRequest.parse(invocation.command(), Arguments::isGeneric)
+                .checkQuery(invocation.operation());
         RunTimes times = new RunTimes(node.clock().millis(), node.process().zone());
         clones.run(
             request.by(invocation.author()), times, invocation.operation(), outcome(invocation));

@@ -2,6 +2,7 @@
 package io.tapdb.replica.command.document;
 
 import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
@@ -30,6 +31,8 @@ public final class DistinctCommand extends Command {
           .build();
 
   static final Set<String> FIELDS = Set.of("key", "query", "hint", "collation");
+
+  private static final int MAX_KEY_PARTS = 200;
 
   private final DocumentReads reads;
   private final QueryOptions options;
@@ -62,6 +65,12 @@ public final class DistinctCommand extends Command {
       throw new TapdbException(
           QueryErrorCode.EMPTY_PATH,
           "the 'key' of distinct must be a field name that is not empty");
+    }
+    if (key.length() >= MAX_KEY_PARTS
+        && key.chars().filter(each -> each == '.').count() >= MAX_KEY_PARTS) {
+      throw new TapdbException(
+          ErrorCode.OVERFLOW,
+          "FieldPath is too long: it has more than " + MAX_KEY_PARTS + " parts");
     }
     if (key.indexOf('\0') >= 0) {
       throw new TapdbException(

@@ -187,8 +187,14 @@ public record CloneRequest(
         throw given.bad("fields", "has '" + path + "', which is not the path of a field");
       }
     }
-    // only parsed, so the time does not matter
-    ParseContext parsing = new ParseContext(Operation.UNSTOPPABLE, 0, new Random(0));
+    return this;
+  }
+
+  /** Refuses a malformed query. Parsing computes its constants, which can take any time. */
+  public CloneRequest checkQuery(Operation operation) {
+    // only parsed, so the date does not matter
+    ParseContext parsing = new ParseContext(operation, 0, new Random(0));
+    parsing.cost().addText(query);
     var unused = Filters.parse(new RunTimes(0, ZoneOffset.UTC).resolve(query), parsing);
     return this;
   }

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.oplog.OpTime;
+import java.util.HashSet;
 import java.util.Set;
 
 /** Lets the operations in some databases through as they are. */
@@ -21,7 +22,8 @@ final class DatabaseFilter implements EntryFilter {
   private boolean hasLast;
 
   DatabaseFilter(FeedSubject.Databases subject, FeedPosition position) {
-    this.databases = Set.copyOf(subject.names());
+    // an immutable set would be slow with names whose hashes collide
+    this.databases = new HashSet<>(subject.names());
     this.ofReplica = subject.ofReplica();
     this.position = position;
     this.copying = CollectionEntry.valueOf(position.collection());
