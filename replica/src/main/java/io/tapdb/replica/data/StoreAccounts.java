@@ -4,15 +4,16 @@ package io.tapdb.replica.data;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
 import io.tapdb.engine.EngineMaintenance;
-import io.tapdb.engine.store.Footprint;
 import io.tapdb.replica.port.NodeMemory;
 
 /**
  * The accounts of the store, which follow it periodically so that reads and writes count nothing.
  *
- * <p>The limits of all accounts on the heap add up to more than the heap. The record cache is what
- * yields: it gets what the others leave of five eighths, which fit into an old generation of two
- * thirds. One thread at a time uses this.
+ * <p>All accounts on the heap together stay within seven eighths of it, though their limits add up
+ * to more. The record cache yields first: it gets what the others leave of five eighths, which fit
+ * into an old generation of two thirds. Clients yield next, since what is logged cannot be refused:
+ * what the store and the catalog hold beyond seven sixteenths is taken from their share. One thread
+ * at a time uses this.
  */
 public final class StoreAccounts {
   /** The cache is resized in steps of this fraction of the heap, and keeps at least one. */
@@ -24,6 +25,7 @@ public final class StoreAccounts {
   private final Reservation recordCache;
   private final Reservation collectionsInMemory;
   private final Reservation blockCache;
+  private final Reservation lent;
 
   /** Adds the accounts, with the limits of that engine, which those after a rollback share. */
   public StoreAccounts(NodeMemory memory, long heapBytes, EngineMaintenance engine) {
@@ -35,21 +37,28 @@ public final class StoreAccounts {
     this.collectionsInMemory =
         node.child("collectionsInMemory", engine.tablesOnHeap().maxBytes()).open();
     this.blockCache = node.child("blockCache", engine.offHeap().maxBytes()).open();
+    this.lent = memory.clients().child("lentToStore", heapBytes / 4).open();
   }
 
   /** Brings the accounts up to date, and resizes the record cache. */
   public void update(EngineMaintenance engine) {
-    set(versions, engine.versions());
-    set(collectionsInMemory, engine.tablesOnHeap());
-    set(blockCache, engine.offHeap());
-    long others = memory.node().used() - recordCache.bytes() - blockCache.bytes();
+    set(versions, engine.versions().bytes());
+    set(collectionsInMemory, engine.tablesOnHeap().bytes());
+    set(blockCache, engine.offHeap().bytes());
+    long others = memory.node().used() - recordCache.bytes() - blockCache.bytes() - lent.bytes();
+    long stored = 0;
+    for (MemoryAccount each : memory.node().children()) {
+      stored += each == memory.clients() || each == memory.reserve() ? 0 : each.used();
+    }
+    stored -= recordCache.bytes() + blockCache.bytes();
+    set(lent, Math.clamp(stored - heapBytes / 16 * 7, 0, heapBytes / 4));
     long step = Math.max(1, heapBytes / STEPS);
     engine.limitRecordCache(Math.max(1, (heapBytes / 8 * 5 - others) / step) * step);
-    set(recordCache, engine.recordCache());
+    set(recordCache, engine.recordCache().bytes());
   }
 
-  private static void set(Reservation account, Footprint held) {
-    long more = held.bytes() - account.bytes();
+  private static void set(Reservation account, long bytes) {
+    long more = bytes - account.bytes();
     if (more > 0) {
       account.growAnyway(more);
     } else {

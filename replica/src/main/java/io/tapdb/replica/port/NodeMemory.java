@@ -14,8 +14,8 @@ import io.tapdb.document.MemoryAccount;
  *       └─ reserve
  * </pre>
  *
- * A holder is charged for what it keeps wherever that is: on the heap, in direct buffers or in
- * native code.
+ * The store and the catalog add their own. A holder is charged for what it keeps wherever that is:
+ * on the heap, in direct buffers or in native code.
  */
 public record NodeMemory(
     MemoryAccount node,

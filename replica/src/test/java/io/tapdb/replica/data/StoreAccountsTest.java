@@ -60,4 +60,17 @@ class StoreAccountsTest {
     }
     assertThat(cacheLimit()).isEqualTo(full);
   }
+
+  @Test
+  void clientsYieldToWhatTheStoreMustHold() {
+    MemoryAccount clients = node.node().memory().clients();
+    try (Reservation logged = node.node().memory().node().child("logged", HEAP).open()) {
+      logged.growAnyway(HEAP / 4);
+      assertThat(used("clients")).isZero();
+      logged.growAnyway(HEAP / 8 * 3);
+      assertThat(used("clients")).isBetween(HEAP / 16 * 3, HEAP / 4);
+    }
+    node.threads().advance(100);
+    assertThat(clients.used()).isZero();
+  }
 }

@@ -46,6 +46,7 @@ final class MetricDefinitions {
             "accounts.clients.operations",
             "accounts.clients.cursors",
             "accounts.clients.transactions",
+            "accounts.clients.lentToStore",
             "accounts.reserve",
             "accounts.catalog",
             "accounts.versions",

@@ -62,7 +62,9 @@ final class RocksGauges {
   }
 
   long offHeapBytes() {
-    return property("rocksdb.block-cache-usage") + property("rocksdb.size-all-mem-tables");
+    return property("rocksdb.block-cache-usage")
+        + property("rocksdb.size-all-mem-tables")
+        + property("rocksdb.estimate-table-readers-mem");
   }
 
   long filesAtLevel0() {
