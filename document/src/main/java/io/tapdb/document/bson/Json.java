@@ -40,6 +40,11 @@ public final class Json {
     return text.toString();
   }
 
+  /** Writes the document piece by piece; the writer may throw to end that. */
+  public static void write(Doc document, Writer text) {
+    pipe(document, text);
+  }
+
   /** The value alone, without a field name. */
   public static String write(Value value) {
     return beginning(value, Integer.MAX_VALUE);

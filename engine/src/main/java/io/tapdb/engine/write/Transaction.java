@@ -144,6 +144,11 @@ public final class Transaction {
     return bytes;
   }
 
+  /** The memory that it is charged. */
+  public long heldBytes() {
+    return memory.bytes();
+  }
+
   /** The number of operations that its commit will log. */
   public int operations() {
     return operations;

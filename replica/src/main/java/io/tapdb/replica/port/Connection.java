@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /** A client's connection, or one stream of a shared connection, as commands see it. */
 public final class Connection {
@@ -30,6 +31,7 @@ public final class Connection {
   private volatile Identity identity = Identity.NOBODY;
   private volatile boolean byToken;
   private volatile LongConsumer refusalDelays;
+  private volatile LongSupplier held = () -> 0;
   private boolean wantsTimes;
   private Conversation conversation;
 
@@ -175,6 +177,16 @@ public final class Connection {
   /** Sets {@link #wantsTimes}; to be called before the first request. */
   public void askForTimes() {
     wantsTimes = true;
+  }
+
+  /** The memory that its socket holds in unread replies and arriving messages. */
+  public long heldBytes() {
+    return held.getAsLong();
+  }
+
+  /** Sets the source of {@link #heldBytes}. */
+  public void heldBytes(LongSupplier ofSocket) {
+    held = ofSocket;
   }
 
   /** The largest batch of documents that this client accepts, whatever the node allows. */

@@ -42,6 +42,11 @@ public record Limits(
 
   private static final int MESSAGE_BYTES = 48_000_000;
 
+  /** Open calls and streams of all connections, besides the first few of each. */
+  public int calls() {
+    return 2 * Math.max(connections, connectionCalls);
+  }
+
   /** The limits of a node with a heap of that size. */
   public static Limits ofHeap(long heapBytes) {
     return new Limits(

@@ -88,8 +88,8 @@ final class CursorStream {
     }
 
     @Override
-    void send(Doc reply, long room) {
-      took(reply, room);
+    void send(Doc reply, RunReply message, long room) {
+      took(reply, message, room);
     }
 
     @Override
@@ -105,11 +105,9 @@ final class CursorStream {
     }
   }
 
-  private void took(Doc reply, long room) {
+  private void took(Doc reply, RunReply message, long room) {
     Value cursor = reply.get("cursor");
     long id = cursor.isDocument() ? Numbers.toLong(cursor.doc().get("id")) : 0;
-    // writing JSON can take long, and the event loop takes the lock too
-    RunReply message = Payloads.reply(reply, json);
     boolean late;
     synchronized (this) {
       late = ended;

@@ -16,6 +16,11 @@ import java.util.concurrent.Executor;
  * @param workers threads that parse and write long JSON
  */
 record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
+  /** What two bytes of an array in JSON become in a growing buffer of BSON. */
+  private static final long ELEMENT_BYTES = 24;
+
+  private static final long FREE_BYTES = 4 << 20;
+
   /**
    * Runs what starts a request, in such a way that it does not hold the event loop: on a worker if
    * it has long JSON to parse, else in the caller's turn. The request is charged while it waits.
@@ -29,7 +34,7 @@ record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
       workers.execute(
           () -> {
             try {
-              work.run();
+              parse(memory, request, work);
             } finally {
               parsing.end();
             }
@@ -46,6 +51,30 @@ record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
                 memory.countReceived(-bytes);
                 work.run();
               });
+    }
+  }
+
+  /**
+   * Long arrays are parsed one at a time, so that ordinary loads overdraw little. A connection that
+   * had to be closed for memory gets nothing parsed.
+   */
+  private void parse(ConnectionMemory memory, RunRequest request, Runnable work) {
+    long bytes = ELEMENT_BYTES * Payloads.elements(request);
+    if (bytes > FREE_BYTES) {
+      parseAlone(memory, bytes, work);
+    } else if (!memory.isEvicted()) {
+      work.run();
+    }
+  }
+
+  private synchronized void parseAlone(ConnectionMemory memory, long bytes, Runnable work) {
+    Arrival elements = memory.arrived(bytes);
+    try {
+      if (!memory.isEvicted()) {
+        work.run();
+      }
+    } finally {
+      elements.end();
     }
   }
 }

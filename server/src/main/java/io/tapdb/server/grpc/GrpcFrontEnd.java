@@ -55,11 +55,13 @@ public final class GrpcFrontEnd implements AutoCloseable {
       Executor workers) {
     GrpcContext context = new GrpcContext(dispatcher, limits, workers);
     CallerLookup callers = new CallerLookup();
+    OpenCalls open = new OpenCalls(limits.calls());
     connections =
         new HandoverChannel(
             socket -> {
               callers.add(socket);
               PacedFlowController.of(socket, Caller.of(socket));
+              open.follow(socket, Caller.of(socket));
             });
     calls = new CallConnections(connectionIds);
     KeptRequests kept = new KeptRequests();
@@ -82,7 +84,7 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .addTransportFilter(callers)
             .addStreamTracerFactory(kept)
             .intercept(kept)
-            .intercept(new ConnectionLimitInterceptor(port))
+            .intercept(new ConnectionLimitInterceptor(port, open))
             .addService(
                 ServerInterceptors.intercept(
                     LenientRequests.of(new TapDbService(context, CallConnections::current)), calls))
@@ -100,7 +102,7 @@ public final class GrpcFrontEnd implements AutoCloseable {
 
   /** Also serves the other members of the set; to be called before the start. */
   public void serveMembers(ReplicationService replication) {
-    builder.addService(replication.definition());
+    builder.addService(LenientRequests.of(replication::definition));
   }
 
   /** Lets calls log in by tokens and certificates; to be called before the start. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.grpc;
 
-import com.google.protobuf.MessageLite;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -10,19 +9,14 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerStreamTracer;
-import io.grpc.health.v1.HealthGrpc;
 import io.tapdb.server.port.CallerLookup;
 import io.tapdb.server.port.ConnectionMemory;
 
 /**
  * Charges a connection for the only request of a call while gRPC keeps it: until the client ends
- * its side of the call, which it may never do, and for a watch of health until the call ends. Only
- * a tracer learns of a request that waits so.
+ * its side of the call, which it may never do. Only a tracer learns of a request that waits so.
  */
 final class KeptRequests extends ServerStreamTracer.Factory implements ServerInterceptor {
-  /** A call itself takes about as much. */
-  private static final int FREE_BYTES = 2048;
-
   private static final Context.Key<Kept> KEY = Context.key("kept request");
 
   @Override
@@ -39,31 +33,22 @@ final class KeptRequests extends ServerStreamTracer.Factory implements ServerInt
     }
     Kept kept = KEY.get();
     kept.memory = CallerLookup.of(call).memory();
-    boolean staysParsed = HealthGrpc.SERVICE_NAME.equals(method.getServiceName());
     return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      private long parsedBytes;
-
-      @Override
-      public void onMessage(A request) {
-        parsedBytes = staysParsed ? ((MessageLite) request).getSerializedSize() : 0;
-        super.onMessage(request);
-      }
-
       @Override
       public void onHalfClose() {
-        kept.arrived(parsedBytes);
+        kept.end();
         super.onHalfClose();
       }
 
       @Override
       public void onCancel() {
-        kept.arrived(0);
+        kept.end();
         super.onCancel();
       }
 
       @Override
       public void onComplete() {
-        kept.arrived(0);
+        kept.end();
         super.onComplete();
       }
     };
@@ -84,16 +69,16 @@ final class KeptRequests extends ServerStreamTracer.Factory implements ServerInt
 
     @Override
     public void inboundMessageRead(int number, long bytes, long uncompressedBytes) {
-      if (memory != null && bytes > FREE_BYTES) {
+      if (memory != null && bytes > LenientRequests.SHORT_BYTES) {
         // by then the memory of its arrival is given back, and most calls have begun to run
         memory.soon(() -> charge(waits ? charged + bytes : charged));
       }
     }
 
-    /** Nothing more is awaited from the client, and so many bytes stay. */
-    void arrived(long staying) {
+    /** Nothing more is awaited from the client. */
+    void end() {
       waits = false;
-      charge(staying);
+      charge(0);
     }
 
     private void charge(long bytes) {

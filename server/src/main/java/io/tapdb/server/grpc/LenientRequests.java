@@ -5,10 +5,14 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.grpc.BindableService;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.KnownLength;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -21,11 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parses the requests of a service for clients. Unknown fields are dropped: parsed, they would take
- * forty times their size.
+ * Parses the requests of a service. Unknown fields are dropped: parsed, they would take forty times
+ * their size. Health and reflection keep and repeat their requests, so those must be short.
  *
  * <p>gRPC itself treats bytes that cannot be parsed as a server fault: it logs a stack trace and
- * answers with status UNKNOWN. TapDB's service gets a marker message instead, and its client
+ * answers with status UNKNOWN. Here they become a marker message instead, and the client gets
  * INVALID_ARGUMENT.
  */
 final class LenientRequests {
@@ -37,6 +41,9 @@ final class LenientRequests {
 
   /** The error text for the client. */
   static final String MALFORMED = "the request is not a message of this service's protocol";
+
+  /** A call itself takes about as much. */
+  static final int SHORT_BYTES = 2048;
 
   private LenientRequests() {}
 
@@ -56,17 +63,60 @@ final class LenientRequests {
 
   private static <A, B> ServerMethodDefinition<A, B> lenient(ServerMethodDefinition<A, B> strict) {
     MethodDescriptor<A, B> method = strict.getMethodDescriptor();
-    Marshaller<A> parsing = new Lenient<>((PrototypeMarshaller<A>) method.getRequestMarshaller());
+    Lenient<A> parsing =
+        new Lenient<>(
+            (PrototypeMarshaller<A>) method.getRequestMarshaller(),
+            method.getFullMethodName().startsWith("grpc."));
+    ServerCallHandler<A, B> handler = strict.getServerCallHandler();
     return ServerMethodDefinition.create(
-        method.toBuilder().setRequestMarshaller(parsing).build(), strict.getServerCallHandler());
+        method.toBuilder().setRequestMarshaller(parsing).build(),
+        parsing.onlyShort
+            ? (call, headers) -> refusing(parsing.marker, call, handler.startCall(call, headers))
+            : handler);
+  }
+
+  /** Ends a call at the marker, for a service that does not know it. */
+  private static <A> ServerCall.Listener<A> refusing(
+      A marker, ServerCall<A, ?> call, ServerCall.Listener<A> service) {
+    return new SimpleForwardingServerCallListener<>(service) {
+      private boolean refused;
+
+      @Override
+      public void onMessage(A request) {
+        if (refused) {
+          return;
+        }
+        refused = request == marker;
+        if (refused) {
+          String limit = ", or has more than " + SHORT_BYTES + " bytes";
+          call.close(Status.INVALID_ARGUMENT.withDescription(MALFORMED + limit), new Metadata());
+        } else {
+          super.onMessage(request);
+        }
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (!refused) {
+          super.onHalfClose();
+        }
+      }
+    };
   }
 
   private static final class Lenient<T> implements Marshaller<T> {
     private final PrototypeMarshaller<T> strict;
     private final Parser<? extends Message> parser;
+    private final boolean onlyShort;
 
-    Lenient(PrototypeMarshaller<T> strict) {
+    /** Null for the service of members, whose streams must break. */
+    private final T marker;
+
+    Lenient(PrototypeMarshaller<T> strict, boolean onlyShort) {
+      this.onlyShort = onlyShort;
       this.strict = strict;
+      this.marker =
+          strict.getMessageClass().cast(markerLike((Message) strict.getMessagePrototype()));
       this.parser =
           DiscardUnknownFieldsParser.wrap(
               ((Message) strict.getMessagePrototype()).getParserForType());
@@ -80,9 +130,18 @@ final class LenientRequests {
     @Override
     public T parse(InputStream message) {
       try {
-        return strict.getMessageClass().cast(parser.parseFrom(bytesOf(message)));
+        byte[] bytes = onlyShort ? message.readNBytes(SHORT_BYTES + 1) : bytesOf(message);
+        return onlyShort && bytes.length > SHORT_BYTES
+            ? marker
+            : strict.getMessageClass().cast(parser.parseFrom(bytes));
       } catch (IOException malformed) {
-        return strict.getMessageClass().cast(marker(malformed));
+        if (marker == null) {
+          throw Status.INTERNAL
+              .withDescription(MALFORMED)
+              .withCause(malformed)
+              .asRuntimeException();
+        }
+        return marker;
       }
     }
 
@@ -97,15 +156,11 @@ final class LenientRequests {
       return bytes;
     }
 
-    private Message marker(IOException malformed) {
-      return switch (strict.getMessagePrototype()) {
+    private Message markerLike(Message prototype) {
+      return switch (prototype) {
         case RunRequest run -> MALFORMED_RUN;
         case SessionRequest session -> MALFORMED_SESSION;
-        default ->
-            throw Status.INTERNAL
-                .withDescription(MALFORMED)
-                .withCause(malformed)
-                .asRuntimeException();
+        default -> onlyShort ? prototype.newBuilderForType().build() : null;
       };
     }
   }

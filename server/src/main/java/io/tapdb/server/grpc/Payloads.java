@@ -29,6 +29,23 @@ final class Payloads {
     return isJson(request) ? request.getJsonBytes().size() : 0;
   }
 
+  /** About the number of array elements in the request's JSON: values without a name. */
+  static int elements(RunRequest request) {
+    String json = request.getJson();
+    int count = 0;
+    boolean inString = false;
+    for (int at = 0; at < json.length(); at++) {
+      switch (json.charAt(at)) {
+        case '\\' -> at++;
+        case '"' -> inString = !inString;
+        case ',' -> count += inString ? 0 : 1;
+        case ':' -> count -= inString ? 0 : 1;
+        default -> {}
+      }
+    }
+    return count;
+  }
+
   /**
    * The command's BSON; whether it is well-formed is checked later.
    *

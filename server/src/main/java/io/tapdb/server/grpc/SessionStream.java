@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
@@ -136,8 +137,8 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     }
 
     @Override
-    void send(Doc reply, long room) {
-      SessionStream.this.send(call, reply, room);
+    void send(Doc reply, RunReply message, long room) {
+      SessionStream.this.send(call, message, room);
     }
 
     @Override
@@ -150,15 +151,12 @@ final class SessionStream implements StreamObserver<SessionRequest> {
   private void refuse(Call call, TapdbException refused) {
     Doc reply = Payloads.refusal(refused);
     learn(reply.length());
-    send(call, reply, 0);
+    send(call, Payloads.reply(reply, call.json()), 0);
   }
 
-  private void send(Call call, Doc reply, long room) {
+  private void send(Call call, RunReply reply, long room) {
     replies.send(
-        SessionReply.newBuilder()
-            .setId(call.id())
-            .setReply(Payloads.reply(reply, call.json()))
-            .build(),
+        SessionReply.newBuilder().setId(call.id()).setReply(reply).build(),
         () -> onSent(call, room));
   }
 

@@ -70,14 +70,12 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
   private final class OneReply extends ChargedSink {
     private final ConnectionMemory memory;
     private final ServerCallStreamObserver<RunReply> out;
-    private final boolean json;
     private final RequestCancellation interest = new RequestCancellation();
 
     OneReply(CallConnections.Call call, ServerCallStreamObserver<RunReply> out, boolean json) {
       super(context, call, json);
       this.memory = call.caller().memory();
       this.out = out;
-      this.json = json;
     }
 
     @Override
@@ -86,12 +84,12 @@ final class TapDbService extends TapDbGrpc.TapDbImplBase {
     }
 
     @Override
-    void send(Doc reply, long room) {
+    void send(Doc reply, RunReply message, long room) {
       if (out.isCancelled()) {
         memory.releaseReply(room);
         return;
       }
-      out.onNext(Payloads.reply(reply, json));
+      out.onNext(message);
       // before the call ends, or the client's next call could find this reply counted as unread
       memory.releaseReply(room);
       out.onCompleted();

@@ -91,6 +91,7 @@ public final class Caller {
   public Connection newConnection(long id) {
     Connection connection = new Connection(id, remote);
     connection.local(local);
+    connection.heldBytes(memory::bytes);
     if (certificate != null) {
       connection.certificate(certificate);
     }

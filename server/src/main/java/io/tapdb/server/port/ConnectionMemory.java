@@ -53,6 +53,7 @@ public final class ConnectionMemory {
   private volatile boolean ofMember;
   private volatile boolean evicted;
   private volatile boolean closed;
+  private volatile Runnable onEviction = () -> {};
 
   ConnectionMemory(Channel channel, ConnectionAccount account) {
     this.channel = channel;
@@ -269,7 +270,7 @@ public final class ConnectionMemory {
     }
   }
 
-  boolean isOfMember() {
+  public boolean isOfMember() {
     return ofMember;
   }
 
@@ -296,6 +297,12 @@ public final class ConnectionMemory {
   void evict() {
     evicted = true;
     PortListener.closeAtOnce(channel);
+    soon(onEviction);
+  }
+
+  /** Sets what drops the bytes that are kept beyond the end of the socket, on the event loop. */
+  public void onEviction(Runnable drop) {
+    onEviction = drop;
   }
 
   /** Whether the socket is closed, or about to be, because others need its memory. */

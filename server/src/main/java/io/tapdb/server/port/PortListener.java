@@ -301,10 +301,10 @@ public final class PortListener implements AutoCloseable {
     List<Connection> clients = new ArrayList<>();
     for (Channel each : connections) {
       Connection named = each.attr(CLIENT).get();
-      clients.add(
-          named == null
-              ? new Connection(Connection.UNNUMBERED, address(each.remoteAddress()))
-              : named);
+      Caller caller = Caller.of(each);
+      if (caller != null) {
+        clients.add(named == null ? caller.newConnection(Connection.UNNUMBERED) : named);
+      }
     }
     return clients;
   }

@@ -73,6 +73,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
   public void handlerAdded(ChannelHandlerContext added) {
     channel = added;
     outbox = new Outbox(added, memory, cause -> exceptionCaught(added, cause));
+    memory.onEviction(this::close);
   }
 
   @Override

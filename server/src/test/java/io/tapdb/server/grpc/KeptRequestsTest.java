@@ -2,6 +2,7 @@
 package io.tapdb.server.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -11,6 +12,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.proto.v1.TapDbGrpc;
@@ -69,18 +71,17 @@ class KeptRequestsTest {
               .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
               .build();
       var unfinished = send(client, run, RawClient.request("test", ping));
-      var watch =
-          send(
-              client,
-              HealthGrpc.getWatchMethod(),
-              HealthCheckRequest.newBuilder().setService(TEXT).build());
-      watch.halfClose();
 
-      Eventually.passes(() -> assertThat(held(client)).isGreaterThan(90_000));
+      Eventually.passes(() -> assertThat(held(client)).isGreaterThan(40_000));
+      assertThat(client.run("admin", Json.parse("{currentOp: 1, $all: true}")).toString())
+          .contains("connectionHeldBytes");
       unfinished.halfClose();
-      Eventually.passes(() -> assertThat(held(client)).isBetween(40_000L, 60_000L));
-      watch.cancel("enough", null);
       Eventually.passes(() -> assertThat(held(client)).isLessThan(10_000));
+
+      var health = HealthGrpc.newBlockingStub(client.channel());
+      assertThatThrownBy(
+              () -> health.check(HealthCheckRequest.newBuilder().setService(TEXT).build()))
+          .hasMessageContaining("more than 2048 bytes");
     }
   }
 }

@@ -130,6 +130,10 @@ public final class OperationRows {
     if (!connection.clientMetadata().isEmpty()) {
       row.put("clientMetadata", connection.clientMetadata());
     }
+    long held = connection.heldBytes();
+    if (held > 0) {
+      row.put("connectionHeldBytes", held);
+    }
     return now(row.put("active", active));
   }
 

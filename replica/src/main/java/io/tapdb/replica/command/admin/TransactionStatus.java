@@ -96,6 +96,7 @@ public record TransactionStatus(
         .putDate("expiryTime", open.endMillis())
         .put("operations", open.operations())
         .put("oplogBytes", open.bytes())
+        .put("heldBytes", open.heldBytes())
         .close();
   }
 }
