@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -34,7 +36,7 @@ final class Bystander implements AutoCloseable {
   private final WireLine line;
   private final Supplier<Times> cpu;
   private final AtomicLong writes = new AtomicLong();
-  private final AtomicReference<Times> longestWait = new AtomicReference<>(Times.NONE);
+  private final Set<Times> waits = ConcurrentHashMap.newKeySet();
   private final AtomicReference<String> refusal = new AtomicReference<>();
   private volatile String trouble;
 
@@ -54,7 +56,7 @@ final class Bystander implements AutoCloseable {
         while (!run(WRITE)) {
           Delays.inject(PACE);
         }
-        longestWait.accumulateAndGet(cpu.get().since(before), Times::max);
+        waits.add(cpu.get().since(before));
         long count = writes.incrementAndGet();
         if (count % WRITES_PER_LOOK == 0) {
           run(LOOKS.get((int) (count / WRITES_PER_LOOK % LOOKS.size())));
@@ -91,13 +93,13 @@ final class Bystander implements AutoCloseable {
     }
   }
 
-  /** The most CPU time that the node has used during one write. */
-  Times longestWait() {
-    return longestWait.get();
+  /** The CPU times that the node has used during single writes, each once. */
+  List<Times> waits() {
+    return List.copyOf(waits);
   }
 
   void forgetWaits() {
-    longestWait.set(Times.NONE);
+    waits.clear();
   }
 
   @Override

@@ -49,7 +49,10 @@ class GrammarTest {
     "document.aggregate.Stages, BY_NAME",
     "document.aggregate.ReportStage, BY_NAME",
     "document.aggregate.Accumulators, BY_NAME",
-    "document.expression.Operators, BY_NAME"
+    "document.expression.Operators, BY_NAME",
+    "document.filter.LeafOperators, BY_NAME",
+    "document.filter.TopLevelOperators, BY_NAME",
+    "document.update.Operators, BY_NAME"
   })
   void everyStageAndOperatorOccurs(String type, String name) throws Exception {
     assertThat(words()).containsAll(registry(type, name).stream().map(String::valueOf).toList());

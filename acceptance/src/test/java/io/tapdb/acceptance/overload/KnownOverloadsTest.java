@@ -14,9 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -37,7 +40,10 @@ class KnownOverloadsTest {
   private static final int MAX_WAIT_MILLIS = 250;
 
   /** A result, or the codes of limits; any other would mean that the load is not what it was. */
-  private static final Set<Integer> ACCEPTED = Set.of(0, 50, 146, 241, 388, 402, 433, 10334, 40099);
+  private static final Set<Integer> ACCEPTED =
+      Set.of(0, 15, 146, 241, 388, 402, 433, 10334, 11000, 40099);
+
+  private static final int TIMED_OUT = 50;
 
   @TempDir private Path directory;
 
@@ -98,15 +104,19 @@ class KnownOverloadsTest {
 
   private void serveMeasuring(Overload overload) throws IOException {
     Times before = cpu.get();
-    Times longest = serve(overload);
+    List<Times> waits = serve(overload);
+    ToLongFunction<Times> counted =
+        overload == Overload.FILLS_THE_HEAP ? Times::working : Times::total;
+    Times longest = Collections.max(waits, Comparator.comparingLong(counted));
     System.out.printf(
         "%s: longest wait %s, in all %s%n", overload, longest, cpu.get().since(before));
-    long wait = overload == Overload.FILLS_THE_HEAP ? longest.working() : longest.total();
-    assertThat(wait).as("CPU time during one small write").isLessThanOrEqualTo(MAX_WAIT_MILLIS);
+    assertThat(counted.applyAsLong(longest))
+        .as("CPU time during one small write")
+        .isLessThanOrEqualTo(MAX_WAIT_MILLIS);
   }
 
-  /** Returns the bystander's longest wait. */
-  private Times serve(Overload overload) throws IOException {
+  /** Returns the bystander's waits. */
+  private List<Times> serve(Overload overload) throws IOException {
     List<Visit> visits = new ArrayList<>();
     try (Bystander bystander = new Bystander(node.port(), cpu)) {
       node.run("{dropDatabase: 1, $db: 'test'}");
@@ -131,8 +141,12 @@ class KnownOverloadsTest {
       List<Answer> answers = visits.stream().flatMap(visit -> visit.answers().stream()).toList();
       System.out.printf("%s: %s; shortages so far: %d%n", overload, answers, node.shortages());
       bystander.takeRefusal().ifPresent(refusal -> System.out.println("bystander: " + refusal));
-      assertThat(answers).allMatch(answer -> ACCEPTED.contains(answer.code()));
-      return bystander.longestWait();
+      assertThat(answers)
+          .allMatch(
+              answer ->
+                  ACCEPTED.contains(answer.code())
+                      || (answer.code() == TIMED_OUT && overload.mayTimeOut()));
+      return bystander.waits();
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError(failure + "\n" + node.condition(), failure);
     }

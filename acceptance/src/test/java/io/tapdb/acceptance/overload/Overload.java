@@ -4,6 +4,7 @@ package io.tapdb.acceptance.overload;
 import io.tapdb.acceptance.overload.Manner.Protocol;
 import io.tapdb.acceptance.overload.Manner.Reading;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A load that once ended or stalled a node.
@@ -74,6 +75,37 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               """
               {update: 'c', let: {s: '<text 1000000|x>'}, updates: [<list 250|{q: {k: #},
                 u: [{$set: {_id: {$concat: ['#', '$$s']}}}], upsert: true}>]}"""),
+          of(
+              "a text index on a path of 30,000 parts",
+              insert("{}"),
+              indexes(1, "'<text 30000|a.>a': 'text'")),
+          of(
+              "a wildcard projection below a long name",
+              insert("{}"),
+              """
+              {createIndexes: 'c', indexes: [{key: {'$**': 1}, name: 'w',
+                wildcardProjection: {'<text 100000|x>': {<list 6000|f#: 1>}}}]}"""),
+          of(
+              "deeply nested validators",
+              "<list 6|{create: 'c#', validator: V}>"
+                  .replace("V", "<nest 80|{<list 10000|f#: null>}|{$and: [@]}>"),
+              "<list 6|{insert: 'c#', documents: [{}]}>"),
+          of(
+              "errors that repeat a long key pattern",
+              "{createIndexes: 'c', indexes: [{key: {'<text 20000|x>': 1}, name: 'u', unique: true}]}",
+              "{insert: 'c', ordered: false, documents: [<list 30000|{}>]}"),
+          of(
+              "control characters as JSON",
+              insert("{}"),
+              new Client(
+                  new Manner(Protocol.RUN_JSON, Reading.AT_ONCE, 1, 1),
+                  new Recipe(
+                      pipeline(
+                          "c",
+                          """
+                          {$project: {s: {$reduce: {input: {$range: [0, 16]},
+                            initialValue: '<text 240|\\u0001>\\u0416',
+                            in: {$concat: ['$$value', '$$value']}}}}}""")))),
           of(
               "views that branch",
               """
@@ -148,6 +180,16 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               "$all of 100,000",
               insert("{a: [<list 100000|#>]}"),
               find("a: {$all: [<list 100000|#>]}")),
+          of(
+              "distinct of a million parts",
+              insert("{}"),
+              "{distinct: 'c', key: '<text 1000000|a.>a'}"),
+          of(
+              "patterns in the filter of usersInfo",
+              insert("{}"),
+              """
+              {usersInfo: 1, filter: {x: {$in: [
+                <list 170|{$regularExpression: {pattern: '<text 10000|[a]>#', options: ''}}>]}}}"""),
           of("a wide filter", WIDE, find("<list 50000|f#: #>")),
           of("a wide $addFields", WIDE, pipeline("c", "{$addFields: {<list 50000|g#: '$f#'>}}")),
           of(
@@ -179,6 +221,19 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               """
               {delete: 'd0', deletes: [{q: {}, limit: 0}]}, {drop: 'd1'}, {fsync: 1, $db: 'admin'},
               {compact: 'd0', force: true}"""));
+
+  private static final Pattern ENDLESS =
+      Pattern.compile("views .*|\\$all .*|a wide (filter|\\S+s|schema)");
+
+  /** Whether it runs for many seconds, as it does in MongoDB. */
+  boolean isEndless() {
+    return ENDLESS.matcher(name).matches();
+  }
+
+  /** Any other load would be quadratic again if it reached its limit of time. */
+  boolean mayTimeOut() {
+    return isEndless() || clients.getFirst().manner().connections() > 1;
+  }
 
   private static Overload of(String name, String preparation, String commands) {
     return of(name, preparation, plain(commands));

@@ -29,10 +29,6 @@ public final class NodeCpu {
       return new Times(working - before.working, collecting - before.collecting);
     }
 
-    public Times max(Times other) {
-      return total() >= other.total() ? this : other;
-    }
-
     public long total() {
       return working + collecting;
     }
