@@ -30,6 +30,6 @@ final class LocalValues {
     }
     filter.addOpen().open(foreignField.text()).put("$in", plain.buildArray()).close().close();
     filter.close();
-    return Filters.parse(filter.build(), context);
+    return Filters.parse(filter.build(), context.apart());
   }
 }

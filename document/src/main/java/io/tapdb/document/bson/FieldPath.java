@@ -6,6 +6,12 @@ import java.util.List;
 
 /** A dotted path such as {@code a.b.0}, split into its parts. */
 public final class FieldPath {
+  /**
+   * Each part takes fifty bytes. No document is nearly so deep, so the last of these parts can
+   * stand for all further ones.
+   */
+  private static final int MAX_PARTS = 1024;
+
   private final String text;
   private final String[] parts;
   private final int from;
@@ -22,7 +28,7 @@ public final class FieldPath {
   }
 
   private static String[] split(String path) {
-    int dots = (int) path.chars().filter(c -> c == '.').count();
+    int dots = (int) path.chars().filter(c -> c == '.').limit(MAX_PARTS - 1).count();
     String[] parts = new String[dots + 1];
     int start = 0;
     for (int i = 0; i < dots; i++) {
@@ -68,7 +74,8 @@ public final class FieldPath {
   }
 
   public boolean hasEmptyPart() {
-    return parts().contains("");
+    String last = parts[parts.length - 1];
+    return parts().contains("") || (parts.length == MAX_PARTS && ('.' + last + '.').contains(".."));
   }
 
   /** Whether one of the paths is a prefix of the other, or both are equal. */

@@ -73,15 +73,25 @@ public final class Dependencies {
 
   /** Whether the whole value at this path is read. */
   public boolean covers(String path) {
-    if (whole || paths.contains(path)) {
-      return true;
-    }
-    for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
-      if (paths.contains(path.substring(0, dot))) {
+    // a parent begins all paths that sort between it and this one
+    for (String near = paths.floor(path); near != null; ) {
+      int shared = sharedLength(near, path);
+      if (shared == near.length() && (shared == path.length() || path.charAt(shared) == '.')) {
         return true;
       }
+      int dot = path.lastIndexOf('.', shared);
+      near = dot < 0 ? null : paths.floor(path.substring(0, dot));
     }
-    return false;
+    return whole;
+  }
+
+  private static int sharedLength(String one, String other) {
+    int most = Math.min(one.length(), other.length());
+    int at = 0;
+    while (at < most && one.charAt(at) == other.charAt(at)) {
+      at++;
+    }
+    return at;
   }
 
   /** Whether the path is read, or a parent or child of it. */

@@ -44,9 +44,9 @@ final class Comparison implements ValueMatcher {
   /** The comparable form of the operand. */
   private final Value bound;
 
-  Comparison(Side side, Value operand, Collation collation) {
-    this.collation = collation.forOperand(operand);
-    this.bound = collation.comparable(operand);
+  Comparison(Side side, Value operand, FilterParser parser) {
+    this.collation = parser.collation().forOperand(operand);
+    this.bound = parser.comparable(operand);
     this.side = side;
     this.operand = operand;
     this.rank = BsonTypes.rank(operand.type());

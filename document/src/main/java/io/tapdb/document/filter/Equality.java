@@ -14,9 +14,9 @@ final class Equality implements ValueMatcher {
   private final Collation collation;
   private final Value comparable;
 
-  Equality(Value wanted, Collation collation) {
-    this.collation = collation.forOperand(wanted);
-    this.comparable = collation.comparable(wanted);
+  Equality(Value wanted, FilterParser parser) {
+    this.collation = parser.collation().forOperand(wanted);
+    this.comparable = parser.comparable(wanted);
     this.wanted = wanted;
     this.nullish = wanted.isNullish();
   }

@@ -59,6 +59,15 @@ final class FilterParser {
     return context.collation();
   }
 
+  /** The form in which an operand is compared; a collation's key can be many times as long. */
+  Value comparable(Value operand) {
+    Value comparable = collation().comparable(operand);
+    if (comparable.bytes() != operand.bytes()) {
+      context.cost().add(comparable.length());
+    }
+    return comparable;
+  }
+
   /** The random numbers of one operator for each document; see {@link Filters#parseForStored}. */
   Function<Doc, RandomGenerator> randomness() {
     if (!stored) {

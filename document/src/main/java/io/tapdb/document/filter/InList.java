@@ -30,7 +30,7 @@ final class InList implements ValueMatcher {
     for (Value value : values) {
       meter.pass(value.length());
       if (!value.isNullish()) {
-        comparable.add(collation.comparable(value));
+        comparable.add(parser.comparable(value));
       }
     }
     this.sorted = ListedValues.of(comparable, meter.counting(BsonOrder.COMPARATOR));

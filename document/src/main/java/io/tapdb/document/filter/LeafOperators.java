@@ -79,7 +79,7 @@ final class LeafOperators {
 
   static ValueMatcher equality(Value argument, FilterParser parser) {
     requireDefined(argument);
-    return new Equality(argument, parser.collation());
+    return new Equality(argument, parser);
   }
 
   private static void requireDefined(Value argument) {
@@ -101,7 +101,7 @@ final class LeafOperators {
       throw bad("Can't have RegEx as arg to " + side.operator() + ".");
     }
     requireDefined(argument);
-    return new Comparison(side, argument, parser.collation());
+    return new Comparison(side, argument, parser);
   }
 
   private static ValueMatcher list(String name, Value argument, FilterParser parser) {
@@ -125,7 +125,7 @@ final class LeafOperators {
       }
     }
     return values.size() == 1 && patterns.isEmpty()
-        ? new Equality(values.getFirst(), parser.collation())
+        ? new Equality(values.getFirst(), parser)
         : new InList(argument, values, patterns, parser);
   }
 

@@ -24,9 +24,9 @@ final class UpdatePaths {
           "The update path '" + text + "' contains an empty field name, which is not allowed.");
     }
     if (path.size() > MAX_PARTS) {
+      long parts = 1 + text.chars().filter(each -> each == '.').count();
       throw new TapdbException(
-          ErrorCode.OVERFLOW,
-          "An update path has at most " + MAX_PARTS + " parts, not " + path.size());
+          ErrorCode.OVERFLOW, "An update path has at most " + MAX_PARTS + " parts, not " + parts);
     }
     checkPositional(path);
     return path;
