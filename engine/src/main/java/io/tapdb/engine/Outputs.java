@@ -72,7 +72,7 @@ public final class Outputs {
       Writes.Call call,
       OutputMonitor monitor,
       WriteListener<Boolean> listener) {
-    AggregateRequest request = reads.resolve(asked);
+    AggregateRequest request = reads.resolve(asked, call.operation());
     DataSet source = sets.apply(request.namespace());
     OutputRows output =
         aggregations.output(request, source.readView(request.options().at()), call.operation());

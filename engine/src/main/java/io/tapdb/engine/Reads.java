@@ -57,13 +57,14 @@ public final class Reads {
     DataSet set = sets.apply(request.namespace());
     Supplier<ReadView> views = set.readViews(request.options().at());
     ReadView first = set.readView(request.options().at(), memoryOnly);
-    ResolvedView view = ResolvedView.of(first.catalog(), request.namespace());
-    if (view != null) {
+    if (ResolvedView.exists(first.catalog(), request.namespace())) {
       first.close();
       if (memoryOnly) {
         throw WouldBlock.INSTANCE;
       }
-      return run(view.find(request), operation);
+      return run(
+          ResolvedView.of(first.catalog(), request.namespace(), operation).find(request),
+          operation);
     }
     if (memoryOnly) {
       first.snapshot().memoryOnly();
@@ -101,9 +102,9 @@ public final class Reads {
   }
 
   /** The request on the collection, with the stages of a view and the collation that applies. */
-  AggregateRequest resolve(AggregateRequest request) {
+  AggregateRequest resolve(AggregateRequest request, Operation operation) {
     Catalog catalog = catalog(request.namespace(), request.options());
-    ResolvedView view = ResolvedView.of(catalog, request.namespace());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace(), operation);
     return view == null ? request.inheriting(catalog) : view.aggregate(request);
   }
 
@@ -133,7 +134,7 @@ public final class Reads {
   /** The number of matching documents. */
   public long count(FindRequest request, Operation operation) {
     Catalog catalog = catalog(request.namespace(), request.options());
-    ResolvedView view = ResolvedView.of(catalog, request.namespace());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace(), operation);
     if (view != null) {
       return ViewResults.count(run(view.count(request), operation), operation);
     }
@@ -150,7 +151,7 @@ public final class Reads {
    */
   public Value distinct(FindRequest request, String path, Operation operation) {
     Catalog catalog = catalog(request.namespace(), request.options());
-    ResolvedView view = ResolvedView.of(catalog, request.namespace());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace(), operation);
     if (view != null) {
       return ViewResults.distinct(
           run(view.find(request), operation), path, view.collation(), operation);
@@ -163,7 +164,7 @@ public final class Reads {
 
   /** Begins an aggregation. */
   public QueryCursor aggregate(AggregateRequest request, Operation operation) {
-    return run(resolve(request), operation);
+    return run(resolve(request, operation), operation);
   }
 
   private QueryCursor run(AggregateRequest request, Operation operation) {
@@ -252,7 +253,7 @@ public final class Reads {
   public Doc explain(
       FindRequest request, boolean counting, Verbosity verbosity, Operation operation) {
     Catalog catalog = catalog(request.namespace(), request.options());
-    ResolvedView view = ResolvedView.of(catalog, request.namespace());
+    ResolvedView view = ResolvedView.of(catalog, request.namespace(), operation);
     if (view != null) {
       return explainResolved(
           counting ? view.count(request) : view.find(request), verbosity, operation);
@@ -271,7 +272,7 @@ public final class Reads {
   public Doc explainDistinct(
       FindRequest request, String path, Verbosity verbosity, Operation operation) {
     Catalog catalog = catalog(request.namespace(), request.options());
-    if (ResolvedView.of(catalog, request.namespace()) != null) {
+    if (ResolvedView.exists(catalog, request.namespace())) {
       return explain(request, false, verbosity, operation);
     }
     ReadView readView = sets.apply(request.namespace()).readView(request.options().at());
@@ -285,7 +286,7 @@ public final class Reads {
    * @return the sections of a find, if the pipeline is equivalent to one; otherwise {@code stages}
    */
   public Doc explain(AggregateRequest request, Verbosity verbosity, Operation operation) {
-    return explainResolved(resolve(request), verbosity, operation);
+    return explainResolved(resolve(request, operation), verbosity, operation);
   }
 
   private Doc explainResolved(AggregateRequest request, Verbosity verbosity, Operation operation) {

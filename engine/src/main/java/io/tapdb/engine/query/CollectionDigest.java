@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
@@ -23,7 +24,6 @@ import java.util.HexFormat;
  * order.
  */
 public final class CollectionDigest {
-  private static final int CHECK_EVERY = 128;
 
   private CollectionDigest() {}
 
@@ -32,17 +32,17 @@ public final class CollectionDigest {
     readView.requireDocuments(collection);
     MessageDigest digest = md5();
     int table = collection.isCapped() ? collection.recordTable() : collection.idIndex().table();
-    long documents = 0;
+    WorkMeter meter = operation.meter();
     try (EntryCursor entries = readView.snapshot().scan(table, KeyRange.ALL, false)) {
       entries.whileSkipping(operation::checkForInterrupt);
       while (entries.next()) {
-        if (++documents % CHECK_EVERY == 0) {
-          operation.checkForInterrupt();
-        }
-        digest.update(
+        byte[] record =
             collection.isCapped() || collection.isTimeSeries()
                 ? entries.value()
-                : record(collection, readView, entries));
+                : record(collection, readView, entries);
+        meter.step();
+        meter.count(record.length);
+        digest.update(record);
       }
     }
     return HexFormat.of().formatHex(digest.digest());

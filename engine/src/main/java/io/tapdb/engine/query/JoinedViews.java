@@ -54,11 +54,11 @@ final class JoinedViews {
       catalog = readView.catalog();
       views.close(readView);
     }
-    ResolvedView view = ResolvedView.of(catalog, namespace);
-    if (view == null) {
+    if (!ResolvedView.exists(catalog, namespace)) {
       return new Source(namespace, null, false);
     }
     ParseContext context = parsing.get();
+    ResolvedView view = ResolvedView.of(catalog, namespace, context.operation());
     Pipeline stages = view.pipeline(context);
     // it is kept until the aggregation ends
     context.operation().queryMemory().part("the view " + namespace).resize(context.cost().bytes());

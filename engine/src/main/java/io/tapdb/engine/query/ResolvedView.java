@@ -3,6 +3,7 @@ package io.tapdb.engine.query;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PipelineContext;
@@ -38,20 +39,33 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
           PackBucketsStage.NAME,
           PackBucketsStage::parse);
 
+  private static final int FREE_BYTES = 16 << 10;
+
   /**
    * The view of that name, or null. {@code system.views} is a view of the catalog, and {@code
    * system.buckets.NAME} one of a time series collection.
    */
-  public static ResolvedView of(Catalog catalog, Namespace namespace) {
-    ViewEntry top = catalog.view(namespace);
-    if (top == null && !namespace.isViewList() && catalog.ownerOfBuckets(namespace) == null) {
+  public static ResolvedView of(Catalog catalog, Namespace namespace, Operation operation) {
+    if (!exists(catalog, namespace)) {
       return null;
     }
+    ViewEntry top = catalog.view(namespace);
+    long bytes = 0;
     List<Value> stages = new ArrayList<>();
     Namespace source = namespace;
     for (ViewEntry view = top; view != null; view = catalog.view(source)) {
       stages.addAll(0, view.pipeline().doc().values());
+      bytes += view.options().length();
       source = view.source();
+    }
+    if (source.isViewList()) {
+      for (ViewEntry each : catalog.viewsIn(source.database())) {
+        bytes += 2L * each.options().length();
+      }
+    }
+    if (bytes > FREE_BYTES) {
+      // a pipeline is made of them, in a buffer that grows
+      operation.memory().growReusable(3 * bytes, "the definitions of views");
     }
     if (source.isViewList()) {
       stages.addFirst(definitions(catalog, source.database()));
@@ -66,6 +80,13 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
     }
     return new ResolvedView(
         source, List.copyOf(stages), top == null ? ofSource : Collation.in(top.options()));
+  }
+
+  /** Whether {@link #of} finds one. */
+  public static boolean exists(Catalog catalog, Namespace namespace) {
+    return catalog.view(namespace) != null
+        || namespace.isViewList()
+        || catalog.ownerOfBuckets(namespace) != null;
   }
 
   private static Value definitions(Catalog catalog, String database) {

@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -12,6 +13,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.index.IndexKeys;
+import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -103,16 +105,34 @@ public final class Validation {
   }
 
   private void walk(Visitor visitor) {
-    long seen = 0;
+    WorkMeter meter = operation.meter();
     try (EntryCursor cursor = view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
       cursor.whileSkipping(operation::checkForInterrupt);
       while (cursor.next()) {
-        if (++seen % 128 == 0) {
-          operation.checkForInterrupt();
-        }
-        visitor.record(Tables.recordId(cursor.key()), cursor.value());
+        byte[] record = cursor.value();
+        meter.step();
+        meter.count(record.length);
+        visitor.record(Tables.recordId(cursor.key()), record);
       }
     }
+  }
+
+  private IndexKeys keysOf(IndexEntry index, Doc document) {
+    WorkMeter meter = operation.meter();
+    return index.keysOf(
+        document,
+        new KeyMeter() {
+          @Override
+          public void add(int length) {
+            meter.step();
+            meter.count(length);
+          }
+
+          @Override
+          public WorkMeter work() {
+            return meter;
+          }
+        });
   }
 
   private void checkRecord(long recordId, byte[] record) {
@@ -135,7 +155,7 @@ public final class Validation {
     for (int i = 0; i < expected.length; i++) {
       IndexEntry index = collection.indexes().get(i);
       if (!index.building()) {
-        for (IndexKeys.Key key : index.keysOf(document).keys()) {
+        for (IndexKeys.Key key : keysOf(index, document).keys()) {
           expected[i].add(key.bytes(), key.bytes().length, recordId);
         }
       }
@@ -164,7 +184,7 @@ public final class Validation {
     walk(
         (recordId, record) -> {
           if (BsonCheck.problem(record, 0, record.length, MAX_DEPTH) == null) {
-            for (IndexKeys.Key key : index.keysOf(new Doc(record)).keys()) {
+            for (IndexKeys.Key key : keysOf(index, new Doc(record)).keys()) {
               checkKey(index, key.bytes(), recordId);
             }
           }
@@ -197,7 +217,7 @@ public final class Validation {
     boolean isDue =
         record != null
             && BsonCheck.problem(record, 0, record.length, MAX_DEPTH) == null
-            && index.keysOf(new Doc(record)).keys().stream()
+            && keysOf(index, new Doc(record)).keys().stream()
                 .anyMatch(each -> Arrays.equals(each.bytes(), key));
     if (!isDue) {
       note(extra, entry(index, recordId));

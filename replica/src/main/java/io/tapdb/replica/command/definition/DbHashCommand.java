@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.expression.ParseCost;
 import io.tapdb.engine.Listings;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -47,6 +48,10 @@ public final class DbHashCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.lenient(invocation.command());
+    invocation
+        .operation()
+        .memory()
+        .grow(ParseCost.of(arguments.value("collections")), "the names of the collections");
     Set<String> names = names(arguments);
     long start = clock.nanos();
     Listings.Digests digests =

@@ -134,7 +134,10 @@ public record CollectionReports(
   private Optional<CollectionPlans> plans(ReportRequest request) {
     Namespace named = Targets.stored(data, request.collection());
     ResolvedView view =
-        named.isViewList() ? null : ResolvedView.of(data.engine().databases().catalog(), named);
+        named.isViewList()
+            ? null
+            : ResolvedView.of(
+                data.engine().databases().catalog(), named, request.invocation().operation());
     if (view != null && !view.stages().isEmpty()) {
       throw request.error(
           QueryErrorCode.STAGE_NOT_FIRST.code(),
