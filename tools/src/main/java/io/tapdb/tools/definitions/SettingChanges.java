@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.definitions;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -208,7 +209,9 @@ final class SettingChanges {
         (name, job) -> {
           // the zone only decides whether the job is written; the set applies its own
           Doc stored = Job.withDays(job, now.get(name), ZoneId.systemDefault());
-          var unused = new Job(stored, ZoneOffset.UTC);
+          new Job(stored, ZoneOffset.UTC)
+              .steps()
+              .forEach(step -> step.checkQuery(Operation.UNSTOPPABLE));
           if (!now.containsKey(name) || !Docs.differences(now.get(name), stored).isEmpty()) {
             DocWriter command = onJob("update", name).put("u", job).put("upsert", true);
             String verb = now.containsKey(name) ? "change" : "schedule";

@@ -70,7 +70,9 @@ final class CloneRelayCommand extends Command {
             .map(Value::int64)
             .orElse(node.clock().millis());
     Relay relay =
-        relays.of(parse(invocation.command()), new RunTimes(begun, node.process().zone()));
+        relays.of(
+            parse(invocation.command()).checkQuery(invocation.operation()),
+            new RunTimes(begun, node.process().zone()));
     if (arguments.flag("cancel", false)) {
       relay.cancel();
     } else if (arguments.has("answer")) {
