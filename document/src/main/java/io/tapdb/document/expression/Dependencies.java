@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Metadata;
 import java.util.EnumSet;
 import java.util.Set;
@@ -11,11 +12,23 @@ import java.util.TreeSet;
  */
 public final class Dependencies {
   private final TreeSet<String> paths = new TreeSet<>();
+  private final WorkMeter meter;
   private boolean whole;
   private Set<Metadata> metadata = Set.of();
 
+  /** For few paths, or for a caller that counts its work itself. */
+  public Dependencies() {
+    this(WorkMeter.NONE);
+  }
+
+  /** Adding paths counts in that meter, and so does copying them to other dependencies. */
+  public Dependencies(WorkMeter meter) {
+    this.meter = meter;
+  }
+
   /** Adds a path, unless it or a parent of it has been added already. */
   public void add(String path) {
+    meter.pass(path.length());
     if (whole || covers(path)) {
       return;
     }
@@ -49,7 +62,10 @@ public final class Dependencies {
     if (others.whole) {
       addWhole();
     } else {
-      others.paths.forEach(this::add);
+      for (String path : others.paths) {
+        others.meter.pass(path.length());
+        add(path);
+      }
     }
   }
 

@@ -37,7 +37,10 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
 
   @Override
   public final void addDependencies(Dependencies needed) {
-    children.forEach(child -> child.addDependencies(needed));
+    for (Filter child : children) {
+      meter.pass(0);
+      child.addDependencies(needed);
+    }
   }
 
   @Override

@@ -91,7 +91,7 @@ public final class Projection {
 
   /** The paths that computed fields read, without the fields that are only copied. */
   public Dependencies computedDependencies() {
-    Dependencies needed = new Dependencies();
+    Dependencies needed = new Dependencies(operation.meter());
     root.addComputed("", needed);
     if (positional != null) {
       positional.addDependencies(needed);
