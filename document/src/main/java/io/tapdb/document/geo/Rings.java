@@ -15,8 +15,8 @@ import java.util.List;
 
 /** Validates the rings of GeoJSON polygons, and makes polygons of them. Used for one geometry. */
 final class Rings {
-  /** A vertex has about 30 bytes, and is checked in some microseconds. */
-  private static final int WORK_PER_BYTE = 8;
+  /** A vertex has about 30 bytes, and is checked in up to a hundred microseconds among holes. */
+  private static final int WORK_PER_BYTE = 32;
 
   private final WorkMeter meter;
   private boolean hasEndAtPole;
