@@ -21,6 +21,7 @@ import io.tapdb.engine.define.LinkStarts;
 import io.tapdb.engine.define.ModifyCollection;
 import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.engine.define.StoredDefinitions;
+import io.tapdb.engine.index.SpecCost;
 import io.tapdb.engine.modify.TrimCapped;
 import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
@@ -343,10 +344,12 @@ public final class CatalogChanges {
       IndexBuildListener builds,
       WriteListener<Created> listener) {
     DataSet set = sets.apply(namespace);
+    UUID uuid = Uuids.random(ports.random());
+    CreateIndexes task =
+        SpecCost.parsing(specs, operation.meter(), () -> new CreateIndexes(namespace, specs, uuid));
     set.writer(transaction)
         .submit(
-            new StoppableTask<>(
-                new CreateIndexes(namespace, specs, Uuids.random(ports.random())), operation),
+            new StoppableTask<>(task, operation),
             false,
             listener.afterStep(
                 (begun, at) -> {

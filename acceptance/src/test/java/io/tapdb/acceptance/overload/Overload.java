@@ -181,6 +181,12 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               insert("{a: [<list 100000|#>]}"),
               find("a: {$all: [<list 100000|#>]}")),
           of(
+              "60 large wildcard projections",
+              insert("{}"),
+              """
+              {createIndexes: 'c', indexes: [<list 60|{key: {'$**': 1}, name: 'w#',
+                wildcardProjection: {'<text 1000|x>#': {<list 500|f#: 1>}}}>]}"""),
+          of(
               "distinct of a million parts",
               insert("{}"),
               "{distinct: 'c', key: '<text 1000000|a.>a'}"),

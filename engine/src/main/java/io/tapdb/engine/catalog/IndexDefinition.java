@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -14,7 +15,9 @@ import io.tapdb.engine.index.KeySource;
 import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.index.SeriesKeys;
 import io.tapdb.engine.index.SpecCost;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The specification of an index with everything that is parsed from it, so that writes and queries
@@ -56,9 +59,32 @@ public record IndexDefinition(
               .put("name", IndexEntry.ID_NAME)
               .build());
 
+  /** The costly definitions that anybody holds. The lane finds those of its plans here. */
+  private static final Set<IndexDefinition> COSTLY =
+      Collections.newSetFromMap(
+          Caffeine.newBuilder()
+              .weakKeys()
+              .executor(Runnable::run)
+              .<IndexDefinition, Boolean>build()
+              .asMap());
+
+  private static final int COSTLY_BYTES = 256 << 10;
+
   /** The definition with that validated specification. */
-  static IndexDefinition of(Doc spec) {
-    return spec.sameBytes(PLAIN_ID.spec()) ? PLAIN_ID : parse(spec);
+  public static IndexDefinition of(Doc spec) {
+    if (spec.sameBytes(PLAIN_ID.spec())) {
+      return PLAIN_ID;
+    }
+    for (IndexDefinition each : COSTLY) {
+      if (each.spec.sameBytes(spec)) {
+        return each;
+      }
+    }
+    IndexDefinition parsed = parse(spec);
+    if (parsed.parsedBytes >= COSTLY_BYTES) {
+      COSTLY.add(parsed);
+    }
+    return parsed;
   }
 
   private static IndexDefinition parse(Doc given) {

@@ -4,13 +4,16 @@ package io.tapdb.engine.define;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexDefinition;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.index.KeyPatterns;
+import io.tapdb.engine.index.SpecCost;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.write.PlanBuilder;
@@ -48,6 +51,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
   private final List<Doc> specs;
   private final List<Doc> clustered;
   private final UUID newCollection;
+  private List<IndexDefinition> parsed;
 
   /**
    * Creates the request.
@@ -118,7 +122,7 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     }
     int before = collection.shownIndexCount();
     List<Doc> asked = askedOf(collection);
-    List<Doc> missing = missing(collection, asked);
+    List<Doc> missing = parseMissing(collection, asked, view.writeMemory().work());
     List<String> joined = creates ? List.of() : joined(collection, asked);
     List<String> building = List.of();
     if (creates || isEmpty(view, collection)) {
@@ -142,6 +146,18 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
     return asked;
   }
 
+  /** The long parts of planning, whose results stay until the lane has applied the plan. */
+  private List<Doc> parseMissing(CollectionEntry collection, List<Doc> asked, WorkMeter meter) {
+    List<Doc> compared = new ArrayList<>(asked);
+    collection.indexes().forEach(index -> compared.add(index.spec()));
+    List<Doc> missing = SpecCost.parsing(compared, meter, () -> missing(collection, asked));
+    parsed =
+        missing.stream()
+            .map(spec -> SpecCost.parsing(List.of(spec), meter, () -> IndexDefinition.of(spec)))
+            .toList();
+    return parsed.stream().map(IndexDefinition::spec).toList();
+  }
+
   private static List<Doc> missing(CollectionEntry collection, List<Doc> specs) {
     List<Doc> present = new ArrayList<>();
     collection.shownIndexes().forEach(index -> present.add(collection.shownSpec(index)));
@@ -151,6 +167,8 @@ public final class CreateIndexes implements WriteTask<CreateIndexes.Begun> {
       if (!IndexSpecs.exists(present, spec)) {
         missing.add(spec);
         present.add(spec);
+        // each is compared with all before it
+        checkRoom(collection, missing.size());
       }
     }
     checkRoom(collection, missing.size());

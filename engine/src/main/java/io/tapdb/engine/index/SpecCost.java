@@ -3,11 +3,14 @@ package io.tapdb.engine.index;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseCost;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** The memory of the trees that the key pattern and the options of an index are parsed into. */
 public final class SpecCost {
@@ -52,6 +55,11 @@ public final class SpecCost {
               + "; use fewer conditions or fields, or shorter paths");
     }
     return bytes;
+  }
+
+  /** Makes a call that parses these specifications, so that its operation can be interrupted. */
+  public static <T> T parsing(List<Doc> specs, WorkMeter meter, Supplier<T> call) {
+    return meter.call(specs.stream().mapToLong(SpecCost::of).sum(), call);
   }
 
   /** A nested field is kept with its whole path, and a text index keeps each beginning of that. */

@@ -80,11 +80,14 @@ public final class CreateIndexesCommand extends Command {
     arguments.number("v", 0);
     long parsedBytes = specs.stream().mapToLong(SpecCost::checked).sum();
     invocation.operation().memory().grow(parsedBytes, "the parsed form of the indexes");
+    boolean dropsUnknown = arguments.flag("ignoreUnknownIndexOptions", false);
+    boolean isSeries = data.engine().listings().isTimeSeries(namespace);
+    List<Doc> given = specs;
     List<Doc> known =
-        CreateIndexes.normalized(
-            specs,
-            arguments.flag("ignoreUnknownIndexOptions", false),
-            data.engine().listings().isTimeSeries(namespace));
+        invocation
+            .operation()
+            .meter()
+            .call(parsedBytes, () -> CreateIndexes.normalized(given, dropsUnknown, isSeries));
     DefinitionGate.pass(
         levels,
         invocation,
