@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 
 /**
  * Formats log events: one JSON object per line with time, severity, component, id, context, message
@@ -25,9 +26,20 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
           .withZone(ZoneId.systemDefault());
 
+  private final BiConsumer<ILoggingEvent, String> keeper;
+
+  /**
+   * @param keeper is also given each line, without its line break
+   */
+  JsonLines(BiConsumer<ILoggingEvent, String> keeper) {
+    this.keeper = keeper;
+  }
+
   @Override
   public byte[] encode(ILoggingEvent event) {
-    return line(event).getBytes(StandardCharsets.UTF_8);
+    String line = line(event);
+    keeper.accept(event, line);
+    return (line + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   private static String line(ILoggingEvent event) {
@@ -48,7 +60,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
     } else {
       foreign(line, event);
     }
-    return Json.write(line.build()) + "\n";
+    return Json.write(line.build());
   }
 
   private static void attributes(DocWriter line, Doc attributes) {

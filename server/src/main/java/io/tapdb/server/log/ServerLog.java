@@ -6,7 +6,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
@@ -19,7 +18,6 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -44,7 +42,6 @@ public final class ServerLog implements NodeLog {
   private final Logger logger;
   private final RecentLines recent = new RecentLines(RECENT);
   private final RecentLines warnings = new RecentLines(RECENT);
-  private final Encoder<ILoggingEvent> encoder;
   private final FileAppender<ILoggingEvent> file;
   private final Rotation rotation;
   private volatile boolean starting = true;
@@ -52,7 +49,6 @@ public final class ServerLog implements NodeLog {
 
   private ServerLog(LoggerContext context, Path path, Rotation rotation) {
     this.rotation = rotation;
-    this.encoder = encoder(context);
     this.file = path == null ? null : new FileAppender<>();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.detachAndStopAllAppenders();
@@ -60,7 +56,6 @@ public final class ServerLog implements NodeLog {
     // logs a warning with a stack trace for every client that disconnects during a call
     context.getLogger("io.grpc").setLevel(Level.ERROR);
     root.addAppender(output(context, path));
-    root.addAppender(memory(context));
     this.logger = context.getLogger("tapdb");
     logger.setLevel(Level.DEBUG);
   }
@@ -122,8 +117,8 @@ public final class ServerLog implements NodeLog {
     }
   }
 
-  private static Encoder<ILoggingEvent> encoder(LoggerContext context) {
-    JsonLines lines = new JsonLines();
+  private Encoder<ILoggingEvent> encoder(LoggerContext context) {
+    JsonLines lines = new JsonLines(this::keep);
     lines.setContext(context);
     lines.start();
     return lines;
@@ -137,26 +132,16 @@ public final class ServerLog implements NodeLog {
       file.setFile(path.toString());
     }
     output.setContext(context);
-    output.setEncoder(encoder);
+    output.setEncoder(encoder(context));
     output.start();
     return output;
   }
 
-  private AppenderBase<ILoggingEvent> memory(LoggerContext context) {
-    AppenderBase<ILoggingEvent> memory =
-        new AppenderBase<>() {
-          @Override
-          protected void append(ILoggingEvent event) {
-            String line = new String(encoder.encode(event), StandardCharsets.UTF_8).strip();
-            recent.add(line);
-            if (starting && event.getLevel().isGreaterOrEqual(Level.WARN)) {
-              warnings.add(line);
-            }
-          }
-        };
-    memory.setContext(context);
-    memory.start();
-    return memory;
+  private void keep(ILoggingEvent event, String line) {
+    recent.add(line);
+    if (starting && event.getLevel().isGreaterOrEqual(Level.WARN)) {
+      warnings.add(line);
+    }
   }
 
   @Override
