@@ -27,7 +27,7 @@ final class MemoryRules {
           new Namespace("admin", "system.roles"),
           new Namespace("config", "jobs"));
 
-  private static final int FREE_GROWTH_BYTES = 16 << 10;
+  private static final int SMALL_GROWTH_BYTES = 16 << 10;
 
   private final ReadView view;
 
@@ -60,17 +60,17 @@ final class MemoryRules {
     }
   }
 
-  /** A document that is there may always grow a little, as a job does when it runs. */
+  /** Up to twice the limit, a document that is there may grow a little, as a running job does. */
   private void checkKeptWhole(CollectionEntry collection, Doc before, Doc after) {
     long more = after.length() - (before == null ? 0L : before.length());
-    if ((before != null && more <= FREE_GROWTH_BYTES)
-        || !KEPT_WHOLE.contains(collection.namespace())) {
+    if (more <= 0 || !KEPT_WHOLE.contains(collection.namespace())) {
       return;
     }
     long limit = view.catalog().maxBytes() / 8;
     boolean isNew = view.catalog().find(collection.uuid()) == null;
     long stored = isNew ? 0 : view.snapshot().totals(collection.recordTable()).bytes();
-    if (stored + addedToKept + more > limit) {
+    boolean isSmallChange = before != null && more <= SMALL_GROWTH_BYTES;
+    if (stored + addedToKept + more > (isSmallChange ? 2 * limit : limit)) {
       throw new TapdbException(
           ErrorCode.EXCEEDED_MEMORY_LIMIT,
           collection.namespace()

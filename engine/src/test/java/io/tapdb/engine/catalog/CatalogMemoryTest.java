@@ -9,9 +9,14 @@ import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.write.WriteListener;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -122,5 +127,23 @@ class CatalogMemoryTest {
         .satisfies(
             second -> assertThat(second.error()).hasMessageContaining("may take 4000 bytes"));
     assertThat(engine.insertInto(new Namespace("admin", "c"), role, role, role).errors()).isEmpty();
+  }
+
+  @Test
+  void smallUpdatesOfARoleEndAtTwiceItsLimit() {
+    engine.restartWith(memory);
+    Namespace roles = new Namespace("admin", "system.roles");
+    assertThat(engine.insertInto(roles, "{_id: 1}").errors()).isEmpty();
+    UpdateStatement growth =
+        new UpdateStatement(
+            FindRequest.of(roles, Doc.EMPTY, TestEngine.query("{}").options()),
+            Value.of(Json.parse("{$push: {a: '" + "x".repeat(3000) + "'}}")),
+            List.of(),
+            false,
+            false);
+    engine.update(growth);
+    engine.update(growth);
+
+    assertThatThrownBy(() -> engine.update(growth)).hasMessageContaining("is full");
   }
 }
