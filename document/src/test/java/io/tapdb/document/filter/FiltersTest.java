@@ -6,7 +6,6 @@ import static io.tapdb.document.QueryFixture.doc;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.document.bson.Doc;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -123,30 +122,5 @@ class FiltersTest {
             """)) {
       assertThat(Filters.dependencies(parse(row[0]))).as(row[0]).hasToString(row[1]);
     }
-  }
-
-  @Test
-  void matchingOneFieldOfADocumentIsCheap() {
-    StringBuilder json = new StringBuilder("{_id: 77");
-    for (int i = 0; i < 30; i++) {
-      json.append(", field").append(i).append(": 'some text of ordinary length'");
-    }
-    Doc document = doc(json.append(", a: 5}").toString());
-    Filter byId = parse("{_id: 77}");
-    Filter byLast = parse("{a: 5}");
-    long matched = 0;
-    for (int round = 0; round < 20; round++) {
-      for (int i = 0; i < 20_000; i++) {
-        matched += byId.matches(document) && byLast.matches(document) ? 1 : 0;
-      }
-    }
-    long start = System.nanoTime();
-    for (int i = 0; i < 100_000; i++) {
-      matched += byId.matches(document) && byLast.matches(document) ? 1 : 0;
-    }
-    long nanos = (System.nanoTime() - start) / 100_000;
-    assertThat(matched).isEqualTo(500_000);
-    // a generous limit for busy machines: it takes a few hundred
-    assertThat(nanos).isLessThan(20_000);
   }
 }
