@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /** The memory of the trees that the key pattern and the options of an index are parsed into. */
 public final class SpecCost {
-  /** Every member keeps them, and parses them while other writes wait. */
+  /** Every member keeps them, and a secondary parses them while later entries wait. */
   private static final long MAX_BYTES = 32 << 20;
 
   private static final int SHORT_BYTES = 256;

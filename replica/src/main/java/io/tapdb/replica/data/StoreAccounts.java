@@ -9,11 +9,11 @@ import io.tapdb.replica.port.NodeMemory;
 /**
  * The accounts of the store, which follow it periodically so that reads and writes count nothing.
  *
- * <p>All accounts on the heap together stay within seven eighths of it, though their limits add up
- * to more. The record cache yields first: it gets what the others leave of five eighths, which fit
- * into an old generation of two thirds. Clients yield next, since what is logged cannot be refused:
- * what the store and the catalog hold beyond seven sixteenths is taken from their share. One thread
- * at a time uses this.
+ * <p>All accounts on a heap of 427 MiB or more stay within seven eighths of it, though their limits
+ * add up to more. The record cache yields first: it gets what the others leave of five eighths,
+ * which fit into an old generation of two thirds. Clients yield next, since what is logged cannot
+ * be refused: what the store and the catalog hold beyond seven sixteenths is taken from their
+ * share. One thread at a time uses this.
  */
 public final class StoreAccounts {
   /** The cache is resized in steps of this fraction of the heap, and keeps at least one. */
