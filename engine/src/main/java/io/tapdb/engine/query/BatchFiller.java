@@ -21,6 +21,9 @@ final class BatchFiller {
   /** Room for the end of a reply, so that a long document is not copied again, uncharged. */
   private static final int TAIL_BYTES = 4096;
 
+  /** A quarter of this holds the usual end of a reply. */
+  private static final int LONG_DOCUMENT_BYTES = 1024;
+
   /** A computed document may be longer than a stored one, but has to fit into a message. */
   private static final int MAX_DOCUMENT_BYTES = 48_000_000 - TAIL_BYTES;
 
@@ -59,8 +62,8 @@ final class BatchFiller {
         waiting = document;
         return count;
       }
-      if (document.length() >= MemoryClaim.STEP_BYTES) {
-        array.ensureCapacity(document.length() + TAIL_BYTES);
+      if (document.length() >= LONG_DOCUMENT_BYTES) {
+        array.ensureCapacity(document.length() + Math.min(TAIL_BYTES, document.length() / 4));
       }
       array.add(document);
       count++;
@@ -75,7 +78,7 @@ final class BatchFiller {
           ErrorCode.BSON_OBJECT_TOO_LARGE,
           "a result of " + size + " bytes is too large for a reply");
     }
-    if (size >= MemoryClaim.STEP_BYTES && !batch.room().has(size)) {
+    if (!batch.room().has(size)) {
       batch.room().refused(size);
       throw new TapdbException(
           ErrorCode.RESOURCE_EXHAUSTED,
