@@ -29,7 +29,7 @@ public record RequestQueue(Workers workers) {
   /** A request that only has to end does not wait for long ones. */
   private static Once hurriedIfStopped(RunningOperation operation, Runnable task, Workers threads) {
     Once once = new Once(new AtomicReference<>(task));
-    operation.onStop(() -> once.passTo(threads));
+    operation.onStop(() -> once.passTo(threads::executeStopped));
     return once;
   }
 

@@ -32,6 +32,14 @@ public interface Workers extends Executor {
   }
 
   /**
+   * Runs a request that was stopped while it waited, and only has to end. Thousands may come at
+   * once.
+   */
+  default void executeStopped(Runnable task) {
+    execute(task);
+  }
+
+  /**
    * The threads for elections, replication and an administrator's intervention, which the work of
    * clients cannot occupy. They stop with these.
    */

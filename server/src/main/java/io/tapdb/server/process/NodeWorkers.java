@@ -6,6 +6,7 @@ import io.tapdb.server.process.PoolGrowth.Sizes;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The worker threads of a node. Requests that may be long have one pool; short requests, timers and
@@ -27,6 +28,11 @@ final class NodeWorkers implements Workers {
   private final WorkerPool brief;
   private final WorkerPool packers;
 
+  /**
+   * One thread, so that the requests of a closed socket leave the processors to the event loops.
+   */
+  private final WorkerPool stopped;
+
   /** Null in the reserve itself. */
   private final NodeWorkers reserve;
 
@@ -44,6 +50,7 @@ final class NodeWorkers implements Workers {
     this.brief =
         new WorkerPool(prefix + "brief-", new Sizes(threads, threads, maxThreads), queue, onFault);
     this.packers = new WorkerPool(prefix + "packer-", new Sizes(few, few, few), queue, onFault);
+    this.stopped = new WorkerPool(prefix + "brief-end-", new Sizes(1, 1, threads), queue, onFault);
     this.reserve = reserve;
   }
 
@@ -94,6 +101,11 @@ final class NodeWorkers implements Workers {
     requests.execute(task);
   }
 
+  @Override
+  public void executeStopped(Runnable task) {
+    stopped.execute(task);
+  }
+
   /** The threads that parse and encode long messages, an administrator's among them. */
   Executor packers() {
     return packers;
@@ -105,17 +117,19 @@ final class NodeWorkers implements Workers {
   }
 
   @Override
-  public Workers reserve() {
+  public NodeWorkers reserve() {
     return reserve == null ? this : reserve;
   }
 
   @Override
   public boolean stop() {
     List<WorkerPool> pools =
-        reserve == null
-            ? List.of(requests, brief, packers)
-            : List.of(requests, brief, packers, reserve.requests, reserve.brief);
+        Stream.of(this, reserve()).distinct().flatMap(NodeWorkers::pools).toList();
     pools.forEach(WorkerPool::shutDown);
     return pools.stream().allMatch(WorkerPool::stop);
+  }
+
+  private Stream<WorkerPool> pools() {
+    return Stream.of(requests, brief, packers, stopped);
   }
 }

@@ -48,6 +48,7 @@ class NodeWorkersTest {
     for (int i = 0; i < 200; i++) {
       workers.tryExecute(end::join);
       workers.executeLong(end::join);
+      workers.executeStopped(end::join);
     }
     runs(workers::tryExecuteShort);
     runs(task -> workers.schedule(1, task));
