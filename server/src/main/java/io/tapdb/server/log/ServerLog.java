@@ -4,6 +4,7 @@ package io.tapdb.server.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.jul.LevelChangePropagator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
@@ -77,7 +78,12 @@ public final class ServerLog implements NodeLog {
     }
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
-    return new ServerLog((LoggerContext) LoggerFactory.getILoggerFactory(), file, rotation);
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    // gRPC then does not even make the records that are below the level
+    LevelChangePropagator levels = new LevelChangePropagator();
+    levels.setContext(context);
+    context.addListener(levels);
+    return new ServerLog(context, file, rotation);
   }
 
   /** The log of one node among others in a JVM, whose logging stays as it is. */
