@@ -62,7 +62,7 @@ record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
     long bytes = ELEMENT_BYTES * Payloads.elements(request);
     if (bytes > FREE_BYTES) {
       parseAlone(memory, bytes, work);
-    } else if (!memory.isEvicted()) {
+    } else if (!memory.isClosing()) {
       work.run();
     }
   }
@@ -70,7 +70,7 @@ record GrpcContext(Dispatcher dispatcher, Limits limits, Executor workers) {
   private synchronized void parseAlone(ConnectionMemory memory, long bytes, Runnable work) {
     Arrival elements = memory.arrived(bytes);
     try {
-      if (!memory.isEvicted()) {
+      if (!memory.isClosing()) {
         work.run();
       }
     } finally {

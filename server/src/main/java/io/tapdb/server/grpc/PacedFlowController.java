@@ -71,6 +71,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     connection.addListener(window);
     connection.local().flowController(window);
     channel.pipeline().addFirst(window.new ReadGate()).addBefore(http2.name(), null, window.pacer);
+    channel.pipeline().addFirst(new PacedClose(http2, caller));
     caller.memory().open();
     channel.closeFuture().addListener(closed -> caller.memory().close());
   }

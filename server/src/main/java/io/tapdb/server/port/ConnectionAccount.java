@@ -148,6 +148,7 @@ public final class ConnectionAccount {
         if (!closeStalled(excess)) {
           closeLargest(excess, any -> true, "holds most");
         }
+        holders.stream().filter(ConnectionMemory::isClosing).forEach(ConnectionMemory::closeAtOnce);
       }
     }
   }
@@ -162,7 +163,7 @@ public final class ConnectionAccount {
     long missing = bytes;
     for (ConnectionMemory each : holders) {
       long held = each.bytes();
-      if (each.isEvicted()) {
+      if (each.isClosing()) {
         missing -= held;
       } else if (held > 0 && among.test(each)) {
         candidates.add(new Candidate(each, held));
@@ -269,7 +270,7 @@ public final class ConnectionAccount {
       return;
     }
     for (Arrival other : admitted) {
-      if (other.isStalled() && !other.connection().isEvicted()) {
+      if (other.isStalled() && !other.connection().isClosing()) {
         evict(other.connection(), "does not send the rest of a message");
       }
     }

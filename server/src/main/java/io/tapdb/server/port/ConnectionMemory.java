@@ -51,7 +51,9 @@ public final class ConnectionMemory {
   private volatile Refusal lastRefusal;
   private volatile boolean paused;
   private volatile boolean ofMember;
-  private volatile boolean evicted;
+  private volatile boolean closing;
+  private volatile boolean closedAtOnce;
+  private volatile Runnable closer;
   private volatile boolean closed;
   private volatile Runnable onEviction = () -> {};
 
@@ -295,9 +297,31 @@ public final class ConnectionMemory {
   }
 
   void evict() {
-    evicted = true;
-    PortListener.closeAtOnce(channel);
+    beginClosing();
+    if (closer == null) {
+      closeAtOnce();
+    } else {
+      soon(closer);
+    }
     soon(onEviction);
+  }
+
+  /** Closes it ahead of all later tasks of its event loop, whatever {@link #closeBy} has set. */
+  void closeAtOnce() {
+    if (!closedAtOnce) {
+      closedAtOnce = true;
+      PortListener.closeAtOnce(channel);
+    }
+  }
+
+  /** Sets what closes the socket in turns when others need its memory, on the event loop. */
+  public void closeBy(Runnable inTurns) {
+    closer = inTurns;
+  }
+
+  /** From now on it gets no replies, and what it holds is about to be free. */
+  public void beginClosing() {
+    closing = true;
   }
 
   /** Sets what drops the bytes that are kept beyond the end of the socket, on the event loop. */
@@ -305,14 +329,14 @@ public final class ConnectionMemory {
     onEviction = drop;
   }
 
-  /** Whether the socket is closed, or about to be, because others need its memory. */
-  public boolean isEvicted() {
-    return evicted;
+  /** Whether the node has begun to close the socket, as when others need its memory. */
+  public boolean isClosing() {
+    return closing;
   }
 
   /** Whether a reply can still reach the client. */
   public boolean isOpen() {
-    return !closed && !evicted;
+    return !closed && !closing;
   }
 
   /** Runs a task on the event loop, after those that wait there. */

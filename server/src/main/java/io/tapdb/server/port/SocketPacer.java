@@ -2,7 +2,7 @@
 package io.tapdb.server.port;
 
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 
 /**
  * Keeps a socket with many pipelined requests from holding its event loop: after a few
@@ -13,7 +13,7 @@ public final class SocketPacer {
   private static final int REQUESTS_PER_CLOCK_READING = 4;
 
   private final BusySockets busy;
-  private final Queue<Runnable> waiting = new ArrayDeque<>(0);
+  private final Deque<Runnable> waiting = new ArrayDeque<>(0);
   private boolean queued;
   private int requests;
   private boolean timed;
@@ -48,6 +48,12 @@ public final class SocketPacer {
   /** Runs work in a later turn, after that which waits already. */
   public void inNextTurn(Runnable work) {
     waiting.add(work);
+    queueUp();
+  }
+
+  /** The same before that which waits already. */
+  public void firstInNextTurn(Runnable work) {
+    waiting.addFirst(work);
     queueUp();
   }
 

@@ -7,6 +7,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,6 +29,7 @@ final class WriteMeter extends ChannelOutboundHandlerAdapter {
   private final ConnectionMemory memory;
   private final List<Write> uncharged = new ArrayList<>(0);
   private long unchargedBytes;
+  private IOException closed;
 
   WriteMeter(ConnectionMemory memory) {
     this.memory = memory;
@@ -34,6 +37,10 @@ final class WriteMeter extends ChannelOutboundHandlerAdapter {
 
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+    if (memory.isClosing() || !context.channel().isOpen()) {
+      drop(message, promise);
+      return;
+    }
     Object content = message instanceof ByteBufHolder frame ? frame.content() : message;
     ChannelPromise watched = promise;
     if (content instanceof ByteBuf buffer) {
@@ -45,6 +52,13 @@ final class WriteMeter extends ChannelOutboundHandlerAdapter {
       }
     }
     var unused = context.write(message, watched);
+  }
+
+  /** gRPC may have thousands queued, and HTTP/2 would end the connection anew for each. */
+  private void drop(Object message, ChannelPromise promise) {
+    closed = closed == null ? new IOException("the socket is closed") : closed;
+    ReferenceCountUtil.release(message);
+    promise.tryFailure(closed);
   }
 
   /** What Netty holds for the socket. */

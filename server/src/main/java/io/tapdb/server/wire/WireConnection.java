@@ -415,7 +415,7 @@ final class WireConnection extends ChannelInboundHandlerAdapter {
     if (running != null && !running.isUnacknowledged() && operation != null) {
       operation.stop(ErrorCode.CLIENT_DISCONNECT);
     }
-    if (memory.isEvicted()) {
+    if (memory.isClosing()) {
       discard();
     }
     drain();

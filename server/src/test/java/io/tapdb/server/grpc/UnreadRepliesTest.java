@@ -194,7 +194,7 @@ class UnreadRepliesTest {
       service.run(RawClient.request("test", SMALL.toByteArray()), replies);
     }
     running.forEach(sink -> sink.replyInAnyCase(LARGE));
-    assertThat(client.caller().memory().isEvicted()).isTrue();
+    assertThat(client.caller().memory().isClosing()).isTrue();
     assertThat(held()).isZero();
     assertThat(replies.sent).isEmpty();
   }

@@ -139,7 +139,7 @@ class ConnectionAccountTest {
     }
     pass(Duration.ofSeconds(3));
     assertThat(new Socket().hoard()).isFalse();
-    assertThat(sockets).noneMatch(each -> each.memory.isEvicted());
+    assertThat(sockets).noneMatch(each -> each.memory.isClosing());
   }
 
   @Test
@@ -147,7 +147,7 @@ class ConnectionAccountTest {
     IntStream.range(0, 4).forEach(any -> new Socket().hoard());
     pass(STALL);
     assertThat(sockets.getFirst().hoard()).isFalse();
-    assertThat(sockets).noneMatch(each -> each.memory.isEvicted());
+    assertThat(sockets).noneMatch(each -> each.memory.isClosing());
   }
 
   @Test
@@ -155,7 +155,7 @@ class ConnectionAccountTest {
     new Socket().write(MEGABYTE);
     pass(STALL);
     IntStream.range(0, 7).forEach(any -> new Socket().hoard());
-    assertThat(sockets).noneMatch(each -> each.memory.isEvicted());
+    assertThat(sockets).noneMatch(each -> each.memory.isClosing());
   }
 
   @Test
@@ -175,7 +175,7 @@ class ConnectionAccountTest {
     Socket reader = new Socket();
     Socket hoarder = new Socket();
     reader.hoard();
-    while (!hoarder.memory.isEvicted()) {
+    while (!hoarder.memory.isClosing()) {
       assertThat(account.used()).isLessThanOrEqualTo(LIMIT + ConnectionAccount.OVERDRAFT_BYTES);
       assertThat(hoarder.memory.reserveReply(LONG, true)).isEqualTo(LONG);
     }
