@@ -95,10 +95,16 @@ final class Frame {
     return inner.bits < bits ? inner : this;
   }
 
+  /** A division is slow, so a distance between neighbours is tried only when it changes. */
   private long commonDivisor() {
     long divisor = high - low;
+    long previous = low;
+    long tried = 0;
     for (int i = 0; i < count && divisor > 1; i++) {
-      long rest = holds(values[i]) ? (values[i] - low) % divisor : 0;
+      long distance = holds(values[i]) ? Math.abs(values[i] - previous) : 0;
+      previous = distance == 0 ? previous : values[i];
+      long rest = distance == 0 || distance == tried ? 0 : distance % divisor;
+      tried = distance;
       while (rest != 0) {
         long next = divisor % rest;
         divisor = rest;
