@@ -28,11 +28,18 @@ public record TimeSeries(String timeField, String metaField, long maxSpanSeconds
     if (option.isMissing()) {
       return null;
     }
-    Value meta = option.doc().get("metaField");
     return new TimeSeries(
         option.doc().get("timeField").string(),
-        meta.isMissing() ? null : meta.string(),
+        metaFieldOf(option.doc()),
         Numbers.toLong(option.doc().get("bucketMaxSpanSeconds")));
+  }
+
+  /** Null if there is none, or it is the time or the id, which {@code $out} accepts. */
+  public static String metaFieldOf(Doc option) {
+    Value meta = option.get("metaField");
+    boolean namesSeries =
+        meta.isString() && !meta.sameBytes(option.get("timeField")) && !meta.string().equals("_id");
+    return namesSeries ? meta.string() : null;
   }
 
   Doc orderSpec(Value collation) {

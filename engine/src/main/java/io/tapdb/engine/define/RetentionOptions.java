@@ -22,8 +22,12 @@ final class RetentionOptions {
   static void check(Doc given, boolean capped, DocWriter kept) {
     Value expiry = given.get(CollectionEntry.EXPIRY);
     if (!expiry.isMissing() && !expiry.sameBytes(OFF)) {
+      // as MongoDB does for a time series, whose NaN or negative fraction is 0
+      boolean isZero =
+          given.has(TimeSeriesOptions.OPTION) && expiry.isNumber() && Numbers.toOption(expiry) == 0;
       kept.put(
-          CollectionEntry.EXPIRY, number(CollectionEntry.EXPIRY, expiry, 0, Integer.MAX_VALUE));
+          CollectionEntry.EXPIRY,
+          isZero ? 0L : number(CollectionEntry.EXPIRY, expiry, 0, Integer.MAX_VALUE));
     }
     if (discardsNew(given.get(Retention.DISCARD), capped)) {
       kept.put(Retention.DISCARD, Retention.DISCARD_NEW);

@@ -55,21 +55,25 @@ public final class TimeSeriesOptions {
     checkName(TIME_FIELD, time);
     if (!meta.isMissing()) {
       checkName(META_FIELD, meta);
-      if (meta.sameBytes(time) || meta.string().equals("_id")) {
-        throw invalid("'metaField' can be neither the 'timeField' nor \"_id\"");
-      }
     }
     return with(given, bucketing);
+  }
+
+  /** Refuses a meta field that names no series. Only {@code create} does, as in MongoDB. */
+  public static void checkMeta(Value option) {
+    Doc checked = stored("create", option);
+    if (checked.has(META_FIELD) && TimeSeries.metaFieldOf(checked) == null) {
+      throw invalid("'metaField' can be neither the 'timeField' nor \"_id\"");
+    }
   }
 
   /** What the option demands of MongoDB's buckets. */
   public static BucketLayout layout(Value option) {
     Doc checked = stored("buckets", option);
     Bucketing bucketing = Bucketing.of(new OptionFields(OPTION, checked), Bucketing.DEFAULT);
-    Value meta = checked.get(META_FIELD);
     return new BucketLayout(
         checked.get(TIME_FIELD).string(),
-        meta.isMissing() ? null : meta.string(),
+        TimeSeries.metaFieldOf(checked),
         bucketing.roundingSeconds(),
         bucketing.spanSeconds());
   }

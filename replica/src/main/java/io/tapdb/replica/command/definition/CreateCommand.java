@@ -110,6 +110,7 @@ public final class CreateCommand extends Command {
     if (arguments.value(TimeSeriesOptions.OPTION).isNullish()) {
       Targets.refuseBuckets(named);
     } else {
+      TimeSeriesOptions.checkMeta(arguments.value(TimeSeriesOptions.OPTION));
       TimeSeriesOptions.checkExpiry(invocation.command(), clock.millis());
     }
     Namespace namespace =

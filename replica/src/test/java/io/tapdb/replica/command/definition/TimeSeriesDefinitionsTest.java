@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.TestNode;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,32 @@ class TimeSeriesDefinitionsTest {
   }
 
   @Test
+  void anExpiryOfNaNOrANegativeFractionIsZero() {
+    node.ok("{create: 'd', " + SERIES + ", expireAfterSeconds: {$numberDouble: 'NaN'}}");
+    node.ok("{collMod: 'c', expireAfterSeconds: -0.9}");
+    for (Doc each : node.find("{listCollections: 1, filter: {name: {$in: ['c', 'd']}}}")) {
+      assertThat(each.get("options").doc().get("expireAfterSeconds").int64()).isZero();
+    }
+  }
+
+  @Test
+  void outTakesTheIdOrTheTimeAsItsMetaField() {
+    for (String meta : List.of("_id", "t")) {
+      String target = "of" + meta;
+      write(
+          "{$out: {db: 'test', coll: '"
+              + target
+              + "', timeseries: {timeField: 't', metaField: '"
+              + meta
+              + "'}}}");
+      node.restart();
+      assertThat(shown("{find: '" + target + "', sort: {t: 1}}"))
+          .isEqualTo(shown("{find: 'plain', sort: {t: 1}}"));
+      assertThat(node.find("{find: 'system.buckets." + target + "'}")).isNotEmpty();
+    }
+  }
+
+  @Test
   void mistakesAreRefused() {
     Refusals.check(
         node,
@@ -70,7 +97,7 @@ class TimeSeriesDefinitionsTest {
         48 {create: 'system.buckets.plain', timeseries: {timeField: 't'}}
         72 {create: 'd', timeseries: {timeField: 't'}, expireAfterSeconds: 2147483647}
         72 {collMod: 'c', expireAfterSeconds: 2147483647}
-        72 {collMod: 'c', expireAfterSeconds: -0.5}
+        72 {collMod: 'c', expireAfterSeconds: -1.5}
         168 {find: 'c', tailable: true}
         5626500 {find: 'c', filter: {v: {$near: [0, 0]}}}
         5892921 {aggregate: 'c', cursor: {}, pipeline: [{$geoNear: {near: [0, 0], distanceField: 'd'}}]}
