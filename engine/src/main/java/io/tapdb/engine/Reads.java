@@ -69,7 +69,8 @@ public final class Reads {
     if (memoryOnly) {
       first.snapshot().memoryOnly();
     }
-    return queries.find(request.inheriting(first.catalog()), views, first, operation);
+    FindRequest inherited = request.inheriting(first.catalog());
+    return queries.find(inherited, views, first, ShortOperation.scans(operation), operation);
   }
 
   /** The first document that a query finds, if there is one. */

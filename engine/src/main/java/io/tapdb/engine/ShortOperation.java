@@ -18,13 +18,33 @@ public final class ShortOperation implements Operation {
    */
   private static final int MAX_CHECKS = 16;
 
+  /** A query that may be long gets fewer, since it has to do the same work again then. */
+  private static final int CHECKS_OF_SCAN = 6;
+
   private final Operation operation;
   private final WorkMeter meter = new WorkMeter(this);
+  private final boolean scans;
   private int checks;
   private volatile boolean limited = true;
 
   public ShortOperation(Operation operation) {
+    this(operation, false);
+  }
+
+  private ShortOperation(Operation operation, boolean scans) {
     this.operation = operation;
+    this.scans = scans;
+    this.checks = scans ? MAX_CHECKS - CHECKS_OF_SCAN : 0;
+  }
+
+  /** One for a query that may read some hundred keys or measurements, if they are in memory. */
+  public static ShortOperation scanning(Operation operation) {
+    return new ShortOperation(operation, true);
+  }
+
+  /** Whether it was made by {@link #scanning}. */
+  public static boolean scans(Operation operation) {
+    return operation instanceof ShortOperation limited && limited.scans;
   }
 
   /** Throws {@link WouldBlock} if it is a short one; before work that could not begin again. */

@@ -12,6 +12,7 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.FailPointStep;
 import io.tapdb.replica.command.FieldsStep;
 import io.tapdb.replica.command.HelpStep;
+import io.tapdb.replica.command.IdleAttempts;
 import io.tapdb.replica.command.LinearizableStep;
 import io.tapdb.replica.command.LocalhostException;
 import io.tapdb.replica.command.LookupStep;
@@ -93,7 +94,7 @@ public final class DispatcherAssembly {
       steps.add(new TransactionStep(node.levels(), node.member()));
       steps.add(new TicketStep(node.requestHooks().flow()));
     }
-    steps.add(new PlacementStep(queue));
+    steps.add(new PlacementStep(queue, new IdleAttempts(node.workers(), node.clock()::nanos)));
     steps.addAll(lastSteps(node));
     return steps;
   }

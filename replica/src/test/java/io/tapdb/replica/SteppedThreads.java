@@ -76,6 +76,11 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
   }
 
   @Override
+  public boolean areIdle() {
+    return tasks.isEmpty() && held.isEmpty();
+  }
+
+  @Override
   public void schedule(long afterMillis, Runnable task) {
     timers.add(new Timer(clock.millis() + afterMillis, numbers++, task));
   }

@@ -152,7 +152,10 @@ public class Reader implements AutoCloseable {
     }
     if (rows % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
-      if (!pinned && view != null && view.snapshot().isOutdated()) {
+      if (!pinned
+          && view != null
+          && view.snapshot().isOutdated()
+          && !view.snapshot().isMemoryOnly()) {
         detach();
       }
     }

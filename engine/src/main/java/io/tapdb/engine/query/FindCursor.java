@@ -21,13 +21,21 @@ final class FindCursor implements QueryCursor {
   private final BatchFiller batches = new BatchFiller(this::next);
   private boolean exhausted;
 
+  /** Null unless the first batch is one, and is still to come. */
+  private ScanAttempt attempt;
+
   FindCursor(
-      ParsedQuery query, Reader reader, QueryPlan plan, Stage stage, CurrentOperation passed) {
+      ParsedQuery query,
+      Reader reader,
+      QueryPlan plan,
+      ScanAttempt attempt,
+      CurrentOperation passed) {
     this.passed = passed;
     this.plan = plan;
     this.query = query;
     this.reader = reader;
-    this.stage = stage;
+    this.attempt = attempt;
+    this.stage = plan.root().open(reader);
   }
 
   @Override
@@ -38,6 +46,10 @@ final class FindCursor implements QueryCursor {
     boolean bounded = query.request().limit() > 0;
     if (count == batch.documents() && bounded && !isTailable()) {
       batches.lookAhead();
+    }
+    if (attempt != null) {
+      attempt.succeeded();
+      attempt = null;
     }
     operation.plan(plan);
     stage.reportTo(operation);
@@ -50,7 +62,11 @@ final class FindCursor implements QueryCursor {
     }
     if (stage.next(row)) {
       // a projection to constants needs no fields, so the document may not have been read
-      return query.projected(row.document == null ? Doc.EMPTY : row.document);
+      Doc document = row.document == null ? Doc.EMPTY : row.document;
+      if (attempt != null) {
+        attempt.found(document);
+      }
+      return query.projected(document);
     }
     exhausted = !isTailable();
     return null;

@@ -67,15 +67,23 @@ public final class Queries {
    *
    * @param views opens the newest snapshot, for later batches
    * @param first the snapshot for the first batch; closed with the cursor
+   * @param isAttempt whether that batch is a {@link ScanAttempt}
    */
   public QueryCursor find(
-      FindRequest request, Supplier<ReadView> views, ReadView first, Operation operation) {
+      FindRequest request,
+      Supplier<ReadView> views,
+      ReadView first,
+      boolean isAttempt,
+      Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
     try {
       ParsedQuery query = ParsedQuery.of(request, parsing(passed));
       CollectionEntry collection = first.find(request.namespace());
-      if (collection != null && collection.isTimeSeries() && first.snapshot().isMemoryOnly()) {
-        // blocks are read on a worker, so a plan would be made in vain
+      if (collection != null
+          && collection.isTimeSeries()
+          && first.snapshot().isMemoryOnly()
+          && !isAttempt) {
+        // measurements have no index on their ids, so a plan would be made in vain
         throw WouldBlock.INSTANCE;
       }
       if (collection == null) {
@@ -84,8 +92,12 @@ public final class Queries {
       }
       Reader reader = new Reader(views, first, collection, false);
       reader.operation(passed);
-      QueryPlan plan = plans.toRun(query, reader);
-      return new FindCursor(query, reader, plan, plan.root().open(reader), passed);
+      if (isAttempt) {
+        first.snapshot().scanMemory();
+      }
+      ScanAttempt attempt = isAttempt ? plans.toAttempt(query, reader) : null;
+      QueryPlan plan = isAttempt ? attempt.plan() : plans.toRun(query, reader);
+      return new FindCursor(query, reader, plan, attempt, passed);
     } catch (RuntimeException | StackOverflowError failed) {
       passed.queryMemory().close();
       first.close();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -67,6 +68,16 @@ public final class QueryPlans {
     PlanSelection selection = selection(query, reader, candidates);
     // a group that reads columns needs the scan itself, not a cached plan that may be replaced
     return query.spec().ofSeries() == null ? selection.toRun(reader) : selection.byTrial(reader);
+  }
+
+  /** The plan for a first batch from memory. Rivals would need a trial, or the plan cache. */
+  ScanAttempt toAttempt(ParsedQuery query, Reader reader) {
+    List<Candidate> candidates = planner(query, reader).candidates();
+    if (candidates.size() > 1) {
+      throw WouldBlock.INSTANCE;
+    }
+    QueryPlan plan = QueryPlan.of(candidates.getFirst());
+    return new ScanAttempt(plan, () -> uses.add(reader.collection(), plan.root(), false));
   }
 
   /**

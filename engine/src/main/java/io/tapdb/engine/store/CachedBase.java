@@ -189,11 +189,18 @@ final class CachedBase {
       return new SeriesRecords(view.base(), table).scan(range, reverse);
     }
     if (caches && hasKeyPages(table)) {
-      return new KeyPagedScan(store, view, table, range, reverse);
+      return new KeyPagedScan(store, view, table, range, reverse, false);
     }
     return hasPages(table) && !reverse && isOfRecord(range.low()) && isOfRecord(range.high())
         ? new PagedScan(this, table, range, caches && fits(table))
         : view.base().scan(table, range, reverse);
+  }
+
+  /** The same for an index, without reading from disk. */
+  EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
+    return hasKeyPages(table)
+        ? new KeyPagedScan(store, view, table, range, reverse, true)
+        : view.base().scanFromMemory(table, range, reverse);
   }
 
   private static boolean isOfRecord(byte[] bound) {

@@ -184,6 +184,11 @@ public final class HeapStableStore implements StableStore {
     }
 
     @Override
+    public EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
+      return scan(table, range, reverse);
+    }
+
+    @Override
     public EntryCursor scan(int table, KeyRange range, boolean reverse) {
       return new Walk(table(table), range, reverse);
     }

@@ -15,6 +15,7 @@ final class KeyPagedScan implements EntryCursor {
   private final View view;
   private final int table;
   private final boolean reverse;
+  private final boolean fromMemory;
 
   /** What is left after the pages and gaps that have been passed; its low bound is never null. */
   private KeyRange rest;
@@ -56,7 +57,14 @@ final class KeyPagedScan implements EntryCursor {
     }
   }
 
-  KeyPagedScan(VersionStore store, View view, int table, KeyRange range, boolean reverse) {
+  KeyPagedScan(
+      VersionStore store,
+      View view,
+      int table,
+      KeyRange range,
+      boolean reverse,
+      boolean fromMemory) {
+    this.fromMemory = fromMemory;
     this.store = store;
     this.view = view;
     this.table = table;
@@ -97,7 +105,10 @@ final class KeyPagedScan implements EntryCursor {
     byte[] start = reverse ? rest.high() : rest.low();
     if (stored == null || !isWithinStoredRange(start)) {
       closeStored();
-      stored = view.base().scan(table, rest, reverse);
+      stored =
+          fromMemory
+              ? view.base().scanFromMemory(table, rest, reverse)
+              : view.base().scan(table, rest, reverse);
       stored.whileSkipping(whileSkipping);
       storedRange = rest;
     } else if (!storedIsAtRest) {
@@ -132,8 +143,8 @@ final class KeyPagedScan implements EntryCursor {
       ended |= found == null;
       return false;
     }
-    key = found;
     value = stored.value();
+    key = found;
     if (gap.entries != null) {
       gap.entries.add(key, value);
     }

@@ -19,6 +19,11 @@ interface Layer {
   /** Iterates over the visible entries of a table; null if this layer has none of that table. */
   EntryCursor cursor(int table, KeyRange range, boolean reverse, long readTimestamp);
 
+  /** Whether a {@link #cursor} on an index begins without reading or sorting anything. */
+  default boolean opensAtOnce(int table) {
+    return false;
+  }
+
   /** The newest timestamp in the layer, or, while it is empty, the one after which it began. */
   long lastTimestamp();
 

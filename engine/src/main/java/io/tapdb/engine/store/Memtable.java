@@ -138,6 +138,12 @@ final class Memtable implements Layer {
   }
 
   @Override
+  public boolean opensAtOnce(int table) {
+    Section section = sections.get(table);
+    return section == null || (section instanceof RangeSection keys && !keys.isFilled());
+  }
+
+  @Override
   public long lastTimestamp() {
     return lastTimestamp;
   }

@@ -23,6 +23,10 @@ final class RangeSection extends Section {
     return built == null ? versions.get(key) : built.below(versions.get(key), key);
   }
 
+  boolean isFilled() {
+    return filled != null;
+  }
+
   /** Adds keys of an index that is being built; writer only. */
   void fill(KeyRun keys, long timestamp) {
     if (filled == null) {
@@ -69,6 +73,7 @@ final class RangeSection extends Section {
   private final class Walk implements EntryCursor {
     private final boolean reverse;
     private final long readTimestamp;
+    private Runnable whileSkipping = () -> {};
     private KeyRange range;
     private Iterator<Map.Entry<byte[], Version>> entries;
     private byte[] key;
@@ -97,15 +102,23 @@ final class RangeSection extends Section {
 
     @Override
     public boolean next() {
-      while (entries.hasNext()) {
+      for (int later = 1; entries.hasNext(); later++) {
         Map.Entry<byte[], Version> entry = entries.next();
         version = entry.getValue().at(readTimestamp);
         if (version != null) {
           key = entry.getKey();
           return true;
         }
+        if (later % MergedCursor.LONG_RUN == 0) {
+          whileSkipping.run();
+        }
       }
       return false;
+    }
+
+    @Override
+    public void whileSkipping(Runnable check) {
+      whileSkipping = check;
     }
 
     @Override

@@ -14,14 +14,20 @@ import java.util.Arrays;
  *       0 holds the last number that was given;
  *   <li>a {@link LocatorPage}, by its number.
  * </ol>
+ *
+ * @param fromMemory whether {@link #blocks} may not read from disk
  */
-record SeriesTable(StableSnapshot state, int id) {
+record SeriesTable(StableSnapshot state, int id, boolean fromMemory) {
   /** After every series. */
   static final byte[] LAST_FENCE = {(byte) 0xff};
 
   private static final byte BLOCKS = 0;
   private static final byte SERIES = 1;
   private static final byte PAGES = 2;
+
+  SeriesTable(StableSnapshot state, int id) {
+    this(state, id, false);
+  }
 
   static byte[] blockKey(byte[] fence) {
     return ByteBuffer.allocate(1 + fence.length).put(BLOCKS).put(fence).array();
@@ -53,8 +59,8 @@ record SeriesTable(StableSnapshot state, int id) {
 
   /** The blocks from the one for a key on, or all if that is null. */
   EntryCursor blocks(byte[] from, boolean reverse) {
-    return state.scan(
-        id, new KeyRange(from == null ? null : blockKeyAfter(from), seriesKey(0)), reverse);
+    KeyRange range = new KeyRange(from == null ? null : blockKeyAfter(from), seriesKey(0));
+    return fromMemory ? state.scanFromMemory(id, range, reverse) : state.scan(id, range, reverse);
   }
 
   long lastSeriesNumber() {

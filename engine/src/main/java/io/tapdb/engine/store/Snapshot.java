@@ -19,6 +19,7 @@ public final class Snapshot implements AutoCloseable {
   private final CachedBase base;
   private final long timestamp;
   private boolean memoryOnly;
+  private boolean scansMemory;
 
   /** Seen before everything else, or null. */
   private OwnLayer own;
@@ -45,6 +46,11 @@ public final class Snapshot implements AutoCloseable {
   public Snapshot memoryOnly() {
     memoryOnly = true;
     return this;
+  }
+
+  /** Lets one that is {@link #memoryOnly} scan indexes and measurements that are in memory. */
+  public void scanMemory() {
+    scansMemory = true;
   }
 
   public boolean isMemoryOnly() {
@@ -144,12 +150,14 @@ public final class Snapshot implements AutoCloseable {
     // nothing cheap tells how many measurements a range has
     records += FEW_RECORDS + 1;
     return new SeriesCursor(
-        rows, new StoredSlices(new SeriesTable(view.base(), table), range, reverse), reverse);
+        rows,
+        new StoredSlices(new SeriesTable(view.base(), table, memoryOnly), range, reverse),
+        reverse);
   }
 
   /** A cursor for each layer that has the table, newest first. */
   private List<EntryCursor> unflushed(int table, KeyRange range, boolean reverse) {
-    if (memoryOnly) {
+    if (memoryOnly && !opensAtOnce(table)) {
       throw WouldBlock.INSTANCE;
     }
     List<EntryCursor> cursors = new ArrayList<>(view.layers().size() + 2);
@@ -166,6 +174,14 @@ public final class Snapshot implements AutoCloseable {
     return cursors;
   }
 
+  private boolean opensAtOnce(int table) {
+    boolean opens = scansMemory && own == null && Tables.kind(table) == Tables.RANGE;
+    for (Layer layer : view.layers()) {
+      opens = opens && layer.opensAtOnce(table);
+    }
+    return opens;
+  }
+
   private EntryCursor scan(int table, KeyRange range, boolean reverse, boolean caches) {
     if (Tables.isSeriesOrder(table)) {
       return new SeriesRows(series(table, range, reverse), reverse);
@@ -174,7 +190,10 @@ public final class Snapshot implements AutoCloseable {
     if (Tables.kind(table) == Tables.RECORDS) {
       records += totals(table).records();
     }
-    EntryCursor stored = base.scan(table, range, reverse, caches);
+    EntryCursor stored =
+        memoryOnly
+            ? base.scanFromMemory(table, range, reverse)
+            : base.scan(table, range, reverse, caches);
     if (cursors.isEmpty()) {
       return stored;
     }

@@ -62,6 +62,13 @@ record SplitSnapshot(
   }
 
   @Override
+  public EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
+    return Tables.isInMemory(table)
+        ? scan(table, range, reverse)
+        : disk.scanFromMemory(table, range, reverse);
+  }
+
+  @Override
   public void close() {
     disk.close();
   }

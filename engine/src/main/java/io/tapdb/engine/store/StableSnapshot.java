@@ -34,6 +34,14 @@ public interface StableSnapshot extends AutoCloseable {
   /** Iterates over a range of a table. */
   EntryCursor scan(int table, KeyRange range, boolean reverse);
 
+  /**
+   * Like {@link #scan}, without reading from disk. It or its cursor throws {@link WouldBlock} if
+   * that is not possible, or for a long value.
+   */
+  default EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
+    throw WouldBlock.INSTANCE;
+  }
+
   /** How much the tables in memory may take of the heap. */
   default long maxMemoryBytes() {
     return 0;

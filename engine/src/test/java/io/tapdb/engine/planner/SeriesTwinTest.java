@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
@@ -12,6 +13,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.Reads;
+import io.tapdb.engine.ShortOperation;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindAndModifyRequest;
@@ -275,10 +277,21 @@ class SeriesTwinTest {
     }
 
     private List<Doc> find(Twin twin, FindRequest request) {
-      return read(twin, twin.reads().find(request, false, Operation.UNSTOPPABLE));
+      boolean attempts = twin == series && random.nextBoolean();
+      Operation first =
+          attempts ? ShortOperation.scanning(Operation.UNSTOPPABLE) : Operation.UNSTOPPABLE;
+      try {
+        return read(twin, twin.reads().find(request, attempts, first), first);
+      } catch (WouldBlock elsewhere) {
+        return read(twin, twin.reads().find(request, false, Operation.UNSTOPPABLE));
+      }
     }
 
     private List<Doc> read(Twin twin, QueryCursor cursor) {
+      return read(twin, cursor, Operation.UNSTOPPABLE);
+    }
+
+    private List<Doc> read(Twin twin, QueryCursor cursor, Operation ofFirstBatch) {
       List<Doc> found = new ArrayList<>();
       try (cursor) {
         while (!cursor.isExhausted()) {
@@ -286,7 +299,7 @@ class SeriesTwinTest {
           cursor.fill(
               batch,
               new QueryCursor.Batch(random.nextInt(1, 4 + found.size()), 1 << 20),
-              Operation.UNSTOPPABLE);
+              found.isEmpty() ? ofFirstBatch : Operation.UNSTOPPABLE);
           found.addAll(batch.buildArray().doc().documents());
           cursor.detach();
           if (twin == series && mayFlush && random.nextInt(100) == 0) {

@@ -10,7 +10,7 @@ import io.tapdb.replica.session.TransactionUse;
  * that looks short is tried where it is, then where it may read the disk. It begins again among the
  * long ones as soon as it turns out to be one.
  */
-public record PlacementStep(RequestQueue queue) implements Step {
+public record PlacementStep(RequestQueue queue, IdleAttempts attempts) implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     return switch (placement(invocation)) {
@@ -19,14 +19,36 @@ public record PlacementStep(RequestQueue queue) implements Step {
         tryShort(invocation, rest, true);
         yield false;
       }
-      case WORKER -> {
-        boolean here = invocation.isOnWorker();
-        if (!here) {
-          queue.run(invocation, () -> rest.resume(invocation));
-        }
-        yield here;
-      }
+      case INLINE_IF_IDLE -> !isServedHere(invocation, rest) && toWorker(invocation, rest);
+      case WORKER -> toWorker(invocation, rest);
     };
+  }
+
+  /** Returns true if it is on one already. */
+  private boolean toWorker(Invocation invocation, Steps.Rest rest) {
+    boolean here = invocation.isOnWorker();
+    if (!here) {
+      queue.run(invocation, () -> rest.resume(invocation));
+    }
+    return here;
+  }
+
+  private boolean isServedHere(Invocation invocation, Steps.Rest rest) {
+    if (invocation.isOnWorker() || invocation.transactionUse() != null || !attempts.begin()) {
+      return false;
+    }
+    boolean inVain = false;
+    try {
+      invocation.attempt(ShortOperation.scanning(invocation.operation()), true);
+      rest.resume(invocation);
+    } catch (WouldBlock elsewhere) {
+      invocation.attempt(null, false);
+      invocation.operation().forgetExamined();
+      inVain = true;
+    } finally {
+      attempts.end(inVain);
+    }
+    return !inVain;
   }
 
   private static Placement placement(Invocation invocation) {

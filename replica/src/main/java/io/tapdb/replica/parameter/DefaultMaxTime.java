@@ -71,6 +71,11 @@ public final class DefaultMaxTime {
     return setting(millis.get());
   }
 
+  /** Whether {@link #limit} would read the data. */
+  public boolean isStale() {
+    return millis.ifFresh() == null;
+  }
+
   /** Sets the deadline of a read that has no limit of its own; may wait for the disk. */
   public void limit(RunningOperation read) {
     long most = millis.get();

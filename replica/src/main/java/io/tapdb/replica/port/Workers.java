@@ -31,6 +31,11 @@ public interface Workers extends Executor {
     execute(task);
   }
 
+  /** Whether it is known that no request that may be long runs or waits. */
+  default boolean areIdle() {
+    return false;
+  }
+
   /**
    * Runs a request that was stopped while it waited, and only has to end. Thousands may come at
    * once.

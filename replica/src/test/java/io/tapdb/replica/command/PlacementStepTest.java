@@ -13,18 +13,23 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PlacementStepTest {
+  private static final long RUN_NANOS = 100_000;
+
   private final StepFixture fixture = new StepFixture();
 
   /** How the command was run, each time. */
   private final List<String> runs = new ArrayList<>();
 
   private boolean blocks;
+  private long nanos;
 
   private final Steps steps =
       fixture.steps(
-          new PlacementStep(new RequestQueue(fixture.threads)),
+          new PlacementStep(
+              new RequestQueue(fixture.threads), new IdleAttempts(fixture.threads, () -> nanos)),
           (invocation, rest) -> {
             runs.add(invocation.isMemoryOnly() ? "in memory" : "freely");
+            nanos += RUN_NANOS;
             if (blocks && invocation.isMemoryOnly()) {
               throw WouldBlock.INSTANCE;
             }
@@ -82,6 +87,34 @@ class PlacementStepTest {
     fixture.threads.settle();
     assertThat(runs).containsExactly("in memory", "freely");
     assertThat(fixture.pending.isDone()).isTrue();
+  }
+
+  private List<String> runsOfQuery() {
+    runs.clear();
+    steps.run(fixture.request(placed(Placement.INLINE_IF_IDLE), "{test: 1}"));
+    fixture.threads.settle();
+    assertThat(fixture.pending.isDone()).isTrue();
+    return runs;
+  }
+
+  @Test
+  void aQueryIsTriedInlineUnlessItHasWaitedOrOthersRun() {
+    assertThat(runsOfQuery()).containsExactly("in memory");
+    assertThat(runsOfQuery()).as("right behind it").containsExactly("freely");
+    assertThat(runsOfQuery()).containsExactly("in memory");
+    nanos += IdleAttempts.GAP_NANOS;
+    fixture.threads.executeLong(() -> {});
+    assertThat(runsOfQuery()).as("beside another").containsExactly("freely");
+  }
+
+  @Test
+  void anAttemptInVainIsFollowedByAPause() {
+    blocks = true;
+    assertThat(runsOfQuery()).containsExactly("in memory", "freely");
+    for (int i = 0; i < IdleAttempts.PAUSE_FACTOR; i++) {
+      assertThat(runsOfQuery()).containsExactly("freely");
+    }
+    assertThat(runsOfQuery()).containsExactly("in memory", "freely");
   }
 
   @Test

@@ -102,6 +102,11 @@ final class NodeWorkers implements Workers {
   }
 
   @Override
+  public boolean areIdle() {
+    return requests.areIdle();
+  }
+
+  @Override
   public void executeStopped(Runnable task) {
     stopped.execute(task);
   }

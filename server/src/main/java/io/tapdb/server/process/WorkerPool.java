@@ -130,6 +130,11 @@ public final class WorkerPool implements Workers {
     return true;
   }
 
+  @Override
+  public boolean areIdle() {
+    return ended.get() == submitted.get();
+  }
+
   private void guarded(Runnable task) {
     running.put(Thread.currentThread(), looks.get());
     try {

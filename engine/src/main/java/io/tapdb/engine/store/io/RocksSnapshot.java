@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.rocksdb.KeyMayExist;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -119,7 +120,13 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
-    return new Walk(table, range, reverse);
+    return new Walk(table, range, reverse, false);
+  }
+
+  /** Reads the block cache. */
+  @Override
+  public EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
+    return new Walk(table, range, reverse, true);
   }
 
   @Override
@@ -132,6 +139,7 @@ final class RocksSnapshot implements StableSnapshot {
   private final class Walk implements EntryCursor {
     private final int table;
     private final boolean reverse;
+    private final boolean fromMemory;
     private final KeyRange range;
     private final Slice low;
     private final Slice high;
@@ -143,7 +151,8 @@ final class RocksSnapshot implements StableSnapshot {
     /** Copying through it is much faster than having the native code allocate arrays. */
     private byte[] buffer = new byte[FIRST_BYTES];
 
-    Walk(int table, KeyRange range, boolean reverse) {
+    Walk(int table, KeyRange range, boolean reverse, boolean fromMemory) {
+      this.fromMemory = fromMemory;
       this.table = table;
       this.reverse = reverse;
       this.range = range;
@@ -155,6 +164,10 @@ final class RocksSnapshot implements StableSnapshot {
               .setMaxSkippableInternalKeys(MAX_SKIPPED)
               .setIterateLowerBound(low)
               .setIterateUpperBound(high);
+      if (fromMemory) {
+        // closing the last iterator over replaced files would delete them on this thread
+        bounded.setReadTier(ReadTier.BLOCK_CACHE_TIER).setBackgroundPurgeOnIteratorCleanup(true);
+      }
       this.iterator = db.newIterator(bounded);
       if (reverse) {
         iterator.seekToLast();
@@ -184,6 +197,7 @@ final class RocksSnapshot implements StableSnapshot {
     private boolean skipDeleted() {
       byte[] from = null;
       while (hasStopped()) {
+        requireTime();
         // an iterator that has stopped shows the key to go on from, which may have a value
         byte[] at = iterator.key();
         noteDead(from, at);
@@ -219,7 +233,16 @@ final class RocksSnapshot implements StableSnapshot {
       }
     }
 
-    /** Whether an iterator without an entry has met too many deleted ones, rather than its end. */
+    private void requireTime() {
+      if (fromMemory) {
+        throw WouldBlock.INSTANCE;
+      }
+    }
+
+    /**
+     * Whether an iterator without an entry has met too many deleted ones, or a block that it may
+     * not read, rather than its end.
+     */
     private boolean hasStopped() {
       try {
         iterator.status();
@@ -255,7 +278,9 @@ final class RocksSnapshot implements StableSnapshot {
     /** Whether the buffer has taken all bytes; if not, it grows for the next ones. */
     private boolean fitted(int length) {
       boolean fitted = length <= buffer.length;
-      if (!fitted && length <= BUFFER_BYTES) {
+      if (length > BUFFER_BYTES) {
+        requireTime();
+      } else if (!fitted) {
         buffer = new byte[Math.min(2 * length, BUFFER_BYTES)];
       }
       return fitted;

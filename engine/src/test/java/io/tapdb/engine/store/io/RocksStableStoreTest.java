@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreContract;
@@ -26,6 +28,32 @@ class RocksStableStoreTest extends StableStoreContract {
   @Override
   protected StableStore reopen() throws IOException {
     return open();
+  }
+
+  @Test
+  void cachedBlocksAreScannedWithoutWaitingUpToALongValue() throws IOException {
+    int table = Tables.id(20, Tables.RANGE);
+    try (StableStore store = open()) {
+      store.flush(
+          new FlushRows()
+              .put(table, new byte[] {1}, new byte[] {7})
+              .put(table, new byte[] {2}, new byte[20_000]),
+          new OpTime(5, 1));
+    }
+    try (StableStore store = reopen();
+        StableSnapshot snapshot = store.snapshot()) {
+      try (EntryCursor cold = snapshot.scanFromMemory(table, KeyRange.ALL, false)) {
+        assertThatThrownBy(cold::next).isSameAs(WouldBlock.INSTANCE);
+      }
+      assertThat(snapshot.get(table, new byte[] {1})).isNotNull();
+      assertThat(snapshot.get(table, new byte[] {2})).isNotNull();
+      try (EntryCursor warm = snapshot.scanFromMemory(table, KeyRange.ALL, false)) {
+        assertThat(warm.next()).isTrue();
+        assertThat(warm.value()).containsExactly(7);
+        assertThat(warm.next()).isTrue();
+        assertThatThrownBy(warm::value).isSameAs(WouldBlock.INSTANCE);
+      }
+    }
   }
 
   @Test

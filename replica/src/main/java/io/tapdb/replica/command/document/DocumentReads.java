@@ -42,12 +42,17 @@ public record DocumentReads(
     return virtual.seenBy(invocation).find(request, invocation.operation());
   }
 
-  /** What runs on an event loop is short anyway. */
+  /** A point read on an event loop is short anyway; the cursor of a scan goes on elsewhere. */
   private void limitTime(Invocation invocation) {
-    if (!invocation.isMemoryOnly()
-        && !invocation.may(Action.BYPASS_DEFAULT_MAX_TIME_MS, Resource.CLUSTER)) {
-      maxTime.limit(invocation.operation());
+    boolean scans = ShortOperation.scans(invocation.work());
+    if ((invocation.isMemoryOnly() && !scans)
+        || invocation.may(Action.BYPASS_DEFAULT_MAX_TIME_MS, Resource.CLUSTER)) {
+      return;
     }
+    if (scans && maxTime.isStale()) {
+      throw WouldBlock.INSTANCE;
+    }
+    maxTime.limit(invocation.operation());
   }
 
   /** The query with the settings for its shape. A point read has none, and stays on its thread. */

@@ -78,15 +78,18 @@ public final class FindCommand extends Command {
 
   /**
    * A query by {@code _id} is usually answered from memory, which costs less than a change of
-   * thread.
+   * thread. One by other fields may be, if they have an index.
    */
   private static Placement placement(Doc request) {
     Value filter = request.get("filter");
-    boolean byId =
-        filter.isDocument()
-            && "_id".equals(filter.doc().firstName())
-            && filter.doc().get("_id").type() != BsonTypes.DOCUMENT;
-    return byId ? QueryOptions.placement(request) : Placement.WORKER;
+    String first = filter.isDocument() ? filter.doc().firstName() : null;
+    if ("_id".equals(first) && filter.doc().get("_id").type() != BsonTypes.DOCUMENT) {
+      return QueryOptions.placement(request);
+    }
+    boolean byFields = first != null && (!first.startsWith("$") || first.equals("$and"));
+    return byFields && QueryOptions.placement(request) != Placement.WORKER
+        ? Placement.INLINE_IF_IDLE
+        : Placement.WORKER;
   }
 
   @Override
