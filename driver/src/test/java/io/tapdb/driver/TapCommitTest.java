@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.Status;
 import io.tapdb.driver.fake.FakeSet;
-import io.tapdb.testkit.Eventually;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bson.BsonDocument;
 import org.bson.Document;
@@ -126,10 +125,7 @@ class TapCommitTest {
     TapException lost = failure();
     assertThat(lost).isInstanceOf(TapNetworkException.class);
     assertThat(lost.errorLabels()).containsExactly(TapException.UNKNOWN_TRANSACTION_COMMIT_RESULT);
-    set.secondary(0);
-    Eventually.until(
-        "the client knows",
-        () -> client.topology().getString("type").equals("ReplicaSetNoPrimary"));
+    set.stepDownFor(client, 0);
     TapException noServer = failure();
     assertThat(noServer).isInstanceOf(TapTimeoutException.class);
     assertThat(noServer.errorLabels())

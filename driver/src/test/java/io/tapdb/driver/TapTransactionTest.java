@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.grpc.Status;
 import io.tapdb.driver.fake.FakeCommand;
 import io.tapdb.driver.fake.FakeSet;
-import io.tapdb.testkit.Eventually;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -340,10 +339,7 @@ class TapTransactionTest {
   void withoutAServerNothingHasBegun() {
     connect("serverSelectionTimeoutMS=3000");
     session.startTransaction();
-    set.secondary(0);
-    Eventually.until(
-        "the client knows",
-        () -> client.topology().getString("type").equals("ReplicaSetNoPrimary"));
+    set.stepDownFor(client, 0);
     TapException timeout = failure(() -> stock.insertOne(new Document("_id", 1)));
     assertThat(timeout).isInstanceOf(TapTimeoutException.class);
     assertThat(timeout.errorLabels()).containsExactly(TapException.TRANSIENT_TRANSACTION_ERROR);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.driver.fake;
 
+import io.tapdb.driver.TapClient;
+import io.tapdb.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.bson.Document;
 
 /**
  * A replica set of {@link FakeServer}s whose primary the test chooses. Documents are not
@@ -59,6 +62,21 @@ public final class FakeSet implements AutoCloseable {
   /** Makes a member a secondary. */
   public void secondary(int index) {
     say(index, "isWritablePrimary: false, secondary: true, electionId: null");
+  }
+
+  /**
+   * Makes a member a secondary, and waits until the client has heard so. That the client knows of
+   * no primary is not enough: after a broken stream, an earlier answer may still be on its way.
+   */
+  public void stepDownFor(TapClient client, int index) {
+    secondary(index);
+    String host = member(index).host();
+    Eventually.until(
+        "the client knows that " + host + " is a secondary",
+        () ->
+            client.topology().getList("servers", Document.class).stream()
+                .filter(server -> server.getString("host").equals(host))
+                .anyMatch(server -> server.getString("type").equals("RSSecondary")));
   }
 
   private void say(int index, String fields) {
