@@ -59,6 +59,10 @@ final class CachedBase {
     while (entries.next()) {
       byte[] key = entries.key();
       byte[] value = entries.value();
+      if (RecordPatch.isPatch(table, value)) {
+        RecordCache.Cached before = cache.get(table, key);
+        value = before == null ? null : RecordPatch.apply(value, before.value());
+      }
       if (value == null) {
         cache.remove(table, key);
       } else {

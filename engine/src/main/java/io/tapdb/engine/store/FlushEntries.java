@@ -71,6 +71,10 @@ final class FlushEntries implements StableStore.Entries, AutoCloseable {
         cursor = sealed.layer().cursor(table, KeyRange.ALL, false, sealed.last().timestamp());
         if (cursor != null && Tables.isSeriesOrder(table)) {
           cursor = new SeriesFlush(cursor, new SeriesTable(before, table));
+        } else if (cursor != null && sealed.layer().mayHavePatches()) {
+          cursor =
+              new PatchedRecords(
+                  table, cursor, (key, patch) -> RecordPatch.apply(patch, before.get(table, key)));
         }
       }
     }

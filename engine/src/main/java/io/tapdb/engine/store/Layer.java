@@ -24,6 +24,11 @@ interface Layer {
     return false;
   }
 
+  /** False if none of its records is a {@link RecordPatch}. */
+  default boolean mayHavePatches() {
+    return true;
+  }
+
   /** The newest timestamp in the layer, or, while it is empty, the one after which it began. */
   long lastTimestamp();
 

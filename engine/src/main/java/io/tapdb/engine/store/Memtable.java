@@ -23,11 +23,18 @@ final class Memtable implements Layer {
 
   private static final int FEW_SECTIONS = 64;
 
+  /**
+   * A patched record counts with this fraction of its length, which bounds what a flush has to
+   * write.
+   */
+  private static final int PATCHED_SHARE = 8;
+
   private final LongMap<Section> sections = new LongMap<>();
   private final List<Integer> tables = new ArrayList<>();
   private final Set<Integer> counted = new HashSet<>();
   private volatile long lastTimestamp;
   private volatile long heapBytes;
+  private volatile boolean hasPatches;
 
   Memtable(long afterTimestamp) {
     this.lastTimestamp = afterTimestamp;
@@ -44,6 +51,27 @@ final class Memtable implements Layer {
     heapBytes =
         heapBytes + bytes(table, key, value) - (replaced ? bytes(table, key, before.value) : 0);
     lastTimestamp = timestamp;
+  }
+
+  /**
+   * Adds the version that a {@link RecordPatch} makes of the newest one; commit lane only.
+   *
+   * @return false if the whole record has to be put instead
+   */
+  boolean patch(int table, long recordId, long timestamp, byte[] patch) {
+    Version newest = newestRecord(table, recordId);
+    byte[] sinceBelow = patch;
+    if (newest == null) {
+      heapBytes = heapBytes + RecordPatch.recordLength(patch) / PATCHED_SHARE;
+    } else {
+      sinceBelow =
+          RecordPatch.isPatch(table, newest.value) ? RecordPatch.join(newest.value, patch) : null;
+    }
+    if (sinceBelow != null) {
+      hasPatches = true;
+      put(table, Tables.recordKey(recordId), timestamp, sinceBelow);
+    }
+    return sinceBelow != null;
   }
 
   /** Adds a version of each key of a run, to a table that is read in ranges; commit lane only. */
@@ -141,6 +169,11 @@ final class Memtable implements Layer {
   public boolean opensAtOnce(int table) {
     Section section = sections.get(table);
     return section == null || (section instanceof RangeSection keys && !keys.isFilled());
+  }
+
+  @Override
+  public boolean mayHavePatches() {
+    return hasPatches;
   }
 
   @Override

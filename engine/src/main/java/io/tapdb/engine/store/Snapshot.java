@@ -89,17 +89,39 @@ public final class Snapshot implements AutoCloseable {
     if (written != null) {
       return written.value;
     }
+    return committed(table, recordId);
+  }
+
+  private byte[] committed(int table, long recordId) {
+    List<byte[]> patches = null;
     for (Layer layer : view.layers()) {
       if (memoryOnly && !layer.isOnHeap()) {
         requireAbsent(layer, table, Tables.recordKey(recordId));
         continue;
       }
       Version version = layer.findRecord(table, recordId, timestamp);
-      if (version != null) {
-        return checkedLength(version.value);
+      if (version == null) {
+        continue;
       }
+      if (!RecordPatch.isPatch(table, version.value)) {
+        return patched(checkedLength(version.value), patches);
+      }
+      if (memoryOnly) {
+        throw WouldBlock.INSTANCE;
+      }
+      patches = patches == null ? new ArrayList<>() : patches;
+      patches.add(version.value);
     }
-    return checkedLength(base.record(table, recordId, memoryOnly));
+    return patched(checkedLength(base.record(table, recordId, memoryOnly)), patches);
+  }
+
+  /** A record after its patches, which may be null. */
+  private static byte[] patched(byte[] record, List<byte[]> newestFirst) {
+    byte[] result = record;
+    for (int i = newestFirst == null ? 0 : newestFirst.size(); i > 0; i--) {
+      result = RecordPatch.apply(newestFirst.get(i - 1), result);
+    }
+    return result;
   }
 
   private byte[] checkedLength(byte[] record) {
@@ -122,7 +144,9 @@ public final class Snapshot implements AutoCloseable {
       }
       Version version = layer.find(table, key, timestamp);
       if (version != null) {
-        return version.value;
+        return RecordPatch.isPatch(table, version.value)
+            ? committed(table, Tables.recordId(key))
+            : version.value;
       }
     }
     return base.get(table, key, memoryOnly);
@@ -198,7 +222,10 @@ public final class Snapshot implements AutoCloseable {
       return stored;
     }
     cursors.add(stored);
-    return new MergedCursor(cursors, reverse, false).onLongRun(this::noteLongRun);
+    EntryCursor merged = new MergedCursor(cursors, reverse, false).onLongRun(this::noteLongRun);
+    return Tables.kind(table) == Tables.RECORDS && view.mayHavePatches()
+        ? new PatchedRecords(table, merged, (key, patch) -> committed(table, Tables.recordId(key)))
+        : merged;
   }
 
   private void noteLongRun() {

@@ -274,6 +274,18 @@ public final class VersionStore implements AutoCloseable {
     lastPut = opTime;
   }
 
+  /**
+   * The same for the change of a record by a {@link RecordPatch}.
+   *
+   * @return false if the whole record has to be put instead
+   */
+  public boolean patch(int table, long recordId, OpTime opTime, byte[] patch) {
+    // where the stable store is in memory, its room is judged by the size of the memtables
+    boolean isOnDisk = !Tables.isInMemory(table) && stableStore.roomBytes() == Long.MAX_VALUE;
+    lastPut = opTime;
+    return isOnDisk && active.patch(table, recordId, opTime.timestamp(), patch);
+  }
+
   /** The same for many keys of an index other than that on {@code _id}. */
   public void put(int table, KeyRun keys, OpTime opTime) {
     active.put(table, keys, opTime.timestamp());

@@ -88,6 +88,10 @@ final class View {
     return newestFirst;
   }
 
+  boolean mayHavePatches() {
+    return newestFirst.stream().anyMatch(Layer::mayHavePatches);
+  }
+
   SharedBase sharedBase() {
     return base;
   }

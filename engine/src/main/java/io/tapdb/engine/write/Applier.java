@@ -69,8 +69,10 @@ final class Applier {
 
   private void apply(DocumentWrite write, Doc image, OpTime opTime) {
     int table = write.collection().recordTable();
-    byte[] after = write.after() == null ? null : write.after().toByteArray();
-    store.put(table, Tables.recordKey(write.recordId()), opTime, after);
+    if (write.patch() == null || !store.patch(table, write.recordId(), opTime, write.patch())) {
+      byte[] after = write.after() == null ? null : write.after().toByteArray();
+      store.put(table, Tables.recordKey(write.recordId()), opTime, after);
+    }
     if (write.passedOver() != null) {
       memory.passedOver(write.passedOver());
     }

@@ -10,6 +10,7 @@ import io.tapdb.engine.catalog.WriteMemory;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.OrdinaryKind;
 import io.tapdb.engine.store.Birth;
+import io.tapdb.engine.store.RecordPatch;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ final class DocumentWrite {
   private final CollectionEntry collection;
   private final Doc before;
   private Doc after;
+  private final byte[] patch;
   private final List<KeyChange> keys = new ArrayList<>();
   private final long[] multikey;
   private final boolean newFormat;
@@ -68,6 +70,13 @@ final class DocumentWrite {
     }
     now.checkWithOtherIndexes(collection);
     this.newFormat = now.needsNewFormat();
+    // in old logs, an entry about a user or a role may not name the record that it changes
+    boolean isPatched =
+        before != null
+            && after != null
+            && !collection.isTimeSeries()
+            && !collection.namespace().isAdminSystem();
+    this.patch = isPatched ? RecordPatch.between(before, after) : null;
     if (recordId != 0) {
       assign(recordId);
     }
@@ -159,6 +168,11 @@ final class DocumentWrite {
     return after;
   }
 
+  /** The {@link RecordPatch} from the one to the other, or null. */
+  byte[] patch() {
+    return patch;
+  }
+
   /** Whether it is a delete by retention. */
   boolean isExpired() {
     return expired;
@@ -226,7 +240,8 @@ final class DocumentWrite {
   long heapBytes() {
     long documents = (before == null ? 0L : before.length()) + (after == null ? 0 : after.length());
     long packed = keys.size() < KeyPuts.MANY ? 0 : bytes - (after == null ? 0 : after.length());
-    return WRITE_BYTES + documents + keyBytes + uniqueBytes + packed;
+    long patchBytes = patch == null ? 0 : patch.length;
+    return WRITE_BYTES + documents + patchBytes + keyBytes + uniqueBytes + packed;
   }
 
   /** Size in bytes of both versions and of the changed keys. */
