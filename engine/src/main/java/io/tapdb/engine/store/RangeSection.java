@@ -2,17 +2,11 @@
 package io.tapdb.engine.store;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 
-/** A section that is read in ranges: a skip list, over the keys of an index build. */
+/** A section that is read in ranges: a tree, over the keys of an index build. */
 final class RangeSection extends Section {
-  private final ConcurrentSkipListMap<byte[], Version> versions =
-      new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+  private final VersionTree versions = new VersionTree();
 
   /** Null unless an index build has filled this section. */
   private volatile FilledKeys filled;
@@ -37,12 +31,7 @@ final class RangeSection extends Section {
 
   @Override
   Version put(byte[] key, long timestamp, byte[] value) {
-    // most keys of an index are new, so this takes one descent instead of two
-    Version before = versions.putIfAbsent(key, new Version(timestamp, value, null));
-    if (before != null) {
-      versions.put(key, Version.after(before, timestamp, value));
-    }
-    return before;
+    return versions.put(key, timestamp, value);
   }
 
   @Override
@@ -59,11 +48,9 @@ final class RangeSection extends Section {
 
   @Override
   boolean hasNewer(byte[] prefix, long timestamp) {
-    for (Map.Entry<byte[], Version> entry : versions.tailMap(prefix, true).entrySet()) {
-      if (!KeyRange.startsWith(entry.getKey(), prefix)) {
-        return false;
-      }
-      if (Long.compareUnsigned(entry.getValue().timestamp, timestamp) > 0) {
+    VersionTree.Walk keys = versions.walk(KeyRange.prefix(prefix), false);
+    while (keys.next()) {
+      if (Long.compareUnsigned(keys.newest().timestamp, timestamp) > 0) {
         return true;
       }
     }
@@ -71,42 +58,21 @@ final class RangeSection extends Section {
   }
 
   private final class Walk implements EntryCursor {
-    private final boolean reverse;
+    private final VersionTree.Walk keys;
     private final long readTimestamp;
     private Runnable whileSkipping = () -> {};
-    private KeyRange range;
-    private Iterator<Map.Entry<byte[], Version>> entries;
-    private byte[] key;
     private Version version;
 
     Walk(KeyRange range, boolean reverse, long readTimestamp) {
-      this.range = range;
-      this.reverse = reverse;
+      this.keys = versions.walk(range, reverse);
       this.readTimestamp = readTimestamp;
-      this.entries = open();
-    }
-
-    private Iterator<Map.Entry<byte[], Version>> open() {
-      ConcurrentNavigableMap<byte[], Version> inside = versions;
-      if (range.low() != null) {
-        inside = inside.tailMap(range.low(), true);
-      }
-      if (range.high() != null) {
-        if (range.low() != null && Arrays.compareUnsigned(range.low(), range.high()) > 0) {
-          return java.util.Collections.emptyIterator();
-        }
-        inside = inside.headMap(range.high(), false);
-      }
-      return (reverse ? inside.descendingMap() : inside).entrySet().iterator();
     }
 
     @Override
     public boolean next() {
-      for (int later = 1; entries.hasNext(); later++) {
-        Map.Entry<byte[], Version> entry = entries.next();
-        version = entry.getValue().at(readTimestamp);
+      for (int later = 1; keys.next(); later++) {
+        version = keys.newest().at(readTimestamp);
         if (version != null) {
-          key = entry.getKey();
           return true;
         }
         if (later % MergedCursor.LONG_RUN == 0) {
@@ -123,7 +89,7 @@ final class RangeSection extends Section {
 
     @Override
     public byte[] key() {
-      return key;
+      return keys.key();
     }
 
     @Override
@@ -133,8 +99,7 @@ final class RangeSection extends Section {
 
     @Override
     public void seek(byte[] bound) {
-      range = range.from(bound, reverse);
-      entries = open();
+      keys.seek(bound);
     }
   }
 }
