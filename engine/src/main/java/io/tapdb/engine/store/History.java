@@ -10,8 +10,8 @@ import java.util.List;
  * lock.
  *
  * <p>They are kept for a limited time. On the heap they may use the part of the budget that
- * unflushed versions leave free. Beyond that the oldest are dropped or, while clients read at
- * {@code snapshot}, spilled to disk.
+ * unflushed versions leave free, and little as long as nobody reads them. Beyond that the oldest
+ * are dropped or, while clients read at {@code snapshot}, spilled to disk.
  *
  * <p>A state that is needed for a {@link HistoryHold} is kept longer, and spilled rather than
  * dropped, unless it is older than the limited time and the disk budget is used up.
@@ -19,6 +19,9 @@ import java.util.List;
 final class History {
   /** The limit on disk, as a multiple of the heap budget. */
   private static final int DISK_SHARE = 12;
+
+  /** The limit on the heap while nobody reads the past: a large memtable and a half. */
+  static final long UNREAD_BYTES = 96L << 20;
 
   /** A state; its view has one layer, with all changes between two states of the stable store. */
   record Past(View view, long retiredMillis) {
@@ -82,7 +85,8 @@ final class History {
     for (Past past : List.copyOf(oldestFirst)) {
       boolean old = nowMillis - past.retiredMillis() > millis;
       boolean fillsDisk = bytesOnDisk() > settings.historyBytes() * DISK_SHARE;
-      if (!old && !fillsDisk && (isRead || !isTooMuch(unflushedBytes))) {
+      boolean fillsHeap = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > UNREAD_BYTES);
+      if (!old && !fillsDisk && !fillsHeap) {
         break;
       }
       if (!isHeld(past) || (old && fillsDisk)) {

@@ -188,6 +188,18 @@ class HistoryTest {
   }
 
   @Test
+  void aLargeBudgetIsUsedOnlyWhileThePastIsRead() {
+    History roomy = new History(StoreSettings.ofHeap(1L << 32));
+    roomy.add(view(10, History.UNREAD_BYTES), 0);
+    roomy.add(view(20, 1), 0);
+    roomy.trim(0, 0).forEach(View::release);
+    assertThat(closed).containsExactly(10L);
+    roomy.noteSnapshotRead(0);
+    roomy.add(view(30, 2 * History.UNREAD_BYTES), 0);
+    assertThat(roomy.trim(0, 0)).isEmpty();
+  }
+
+  @Test
   void theyUseWhatIsLeftByVersionsThatAreNotFlushed() {
     add(view(10, 400), 0);
     add(view(20, 500), 0);
