@@ -53,7 +53,8 @@ public record IdLookup(IndexEntry index, List<Value> ids, Filter filter) impleme
         reader.tick();
         byte[] key = KeyWriter.keyOf(node.ids.get(at++));
         stats.keysExamined++;
-        byte[] entry = reader.get(node.index.table(), key);
+        int table = node.index.table();
+        byte[] entry = node.ids.size() == 1 ? reader.get(table, key) : reader.idEntry(table, key);
         if (entry != null && take(row, Tables.recordId(entry, 0))) {
           return true;
         }

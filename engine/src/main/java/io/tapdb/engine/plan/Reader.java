@@ -175,6 +175,13 @@ public class Reader implements AutoCloseable {
     return view.snapshot().get(table, key);
   }
 
+  /** The same for one of many keys of the index on {@code _id}. */
+  byte[] idEntry(int table, byte[] key) {
+    number();
+    checkIndex(table);
+    return view.snapshot().idEntry(table, key, collection.recordTable());
+  }
+
   /** The entries of an index or of the records; to be given back by {@link #close(EntryCursor)}. */
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
     number();

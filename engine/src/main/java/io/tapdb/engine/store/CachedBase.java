@@ -2,6 +2,7 @@
 package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
+import java.util.Arrays;
 
 /**
  * The stable store of one view, read through the cache. The cache holds single values, {@link
@@ -18,9 +19,13 @@ final class CachedBase {
    */
   private static final int MAX_WITHOUT_WAITING = 128;
 
+  /** The stable store's own cache is about so many times as large as the record cache. */
+  private static final int STORE_CACHES = 4;
+
   private final VersionStore store;
   private final View view;
   private int readWithoutWaiting;
+  private int scatteredMisses;
 
   /** The page of the last record that was not cached by itself, and its misses in a row. */
   private int pageTable;
@@ -43,18 +48,22 @@ final class CachedBase {
   static void refresh(VersionStore store, SealedLayer flushed, long flush) {
     RecordCache cache = store.cache();
     for (int table : flushed.tables()) {
-      if (hasKeyPages(table)) {
-        store.keyPages().refresh(table, flushed);
-      } else if (isCacheable(table) && (cache.mayHold(table) || cache.mayHold(pagesOf(table)))) {
+      int keyPages = store.keyPages().refresh(table, flushed);
+      if (Tables.kind(table) == Tables.POINT) {
+        store.readAhead().lost(keyPages);
+      }
+      if (isCacheable(table) && (cache.mayHold(table) || cache.mayHold(pagesOf(table)))) {
         try (EntryCursor entries =
             flushed.layer().cursor(table, KeyRange.ALL, false, flushed.last().timestamp())) {
-          refresh(cache, table, entries, flush);
+          store.readAhead().lost(refresh(cache, table, entries, flush));
         }
       }
     }
   }
 
-  private static void refresh(RecordCache cache, int table, EntryCursor entries, long flush) {
+  /** Returns the number of pages that it has removed. */
+  private static int refresh(RecordCache cache, int table, EntryCursor entries, long flush) {
+    int pages = 0;
     long removed = -1;
     while (entries.next()) {
       byte[] key = entries.key();
@@ -70,9 +79,11 @@ final class CachedBase {
       }
       if (hasPages(table) && RecordPage.numberOf(Tables.recordId(key)) != removed) {
         removed = RecordPage.numberOf(Tables.recordId(key));
+        pages += cache.get(pagesOf(table), Tables.recordKey(removed)) == null ? 0 : 1;
         cache.remove(pagesOf(table), Tables.recordKey(removed));
       }
     }
+    return pages;
   }
 
   private static boolean isCacheable(int table) {
@@ -108,7 +119,46 @@ final class CachedBase {
     return cached != null ? cached : read(table, key, memoryOnly);
   }
 
-  /** The same for a record. */
+  /** The same for one of many keys of the index on {@code _id} of a collection. */
+  byte[] idEntry(int table, byte[] key, int recordTable, boolean memoryOnly) {
+    if (!isCacheable(table)) {
+      return get(table, key, memoryOnly);
+    }
+    KeyRange rest = new KeyRange(key, null);
+    KeyPages.Page keys = store.keyPages().atStartOf(table, rest, false, view.flush());
+    byte[] cached = keys == null ? valid(store.cache().get(table, key)) : keys.entries().get(key);
+    store.cache().count(keys != null || cached != null);
+    if (keys != null || cached != null) {
+      return cached;
+    }
+    return memoryOnly || !readsAhead(recordTable)
+        ? read(table, key, memoryOnly)
+        : readWithPage(table, key);
+  }
+
+  private byte[] readWithPage(int table, byte[] key) {
+    KeyRange gap = store.keyPages().untilNextPage(table, new KeyRange(key, null), false);
+    byte[] found = null;
+    try (EntryCursor entries = new KeyPagedScan(store, view, table, gap, false, false)) {
+      entries.whileSkipping(
+          () -> {
+            throw WouldBlock.INSTANCE;
+          });
+      for (int i = 0; i < KeyPagedScan.PAGE_KEYS && entries.next(); i++) {
+        found = i == 0 && Arrays.equals(entries.key(), key) ? entries.value() : found;
+      }
+    } catch (WouldBlock manyRemoved) {
+      return read(table, key, false);
+    }
+    return found;
+  }
+
+  private boolean readsAhead(int recordTable) {
+    return ++scatteredMisses >= MISSES_FOR_PAGE
+        && store.readAhead().pays(store.published(recordTable), store.cache());
+  }
+
+  /** The value of a record, or null. */
   byte[] record(int table, long recordId, boolean memoryOnly) {
     long number = RecordPage.numberOf(recordId);
     boolean samePage = number == pageNumber && table == pageTable;
@@ -132,7 +182,10 @@ final class CachedBase {
       page = cachedPage(table, number);
     }
     store.cache().count(page != null);
-    if (++misses == MISSES_FOR_PAGE && !memoryOnly) {
+    misses++;
+    if (page == null
+        && !memoryOnly
+        && (misses == MISSES_FOR_PAGE || (misses == 1 && readsAhead(table)))) {
       page = readPage(table, number);
       cache(table, number, page);
     }
@@ -161,10 +214,14 @@ final class CachedBase {
     return value;
   }
 
+  private boolean hasSmallRecords(int table) {
+    CollectionTotals totals = store.published(table);
+    return totals.bytes() <= totals.records() * RecordPage.MAX_RECORD_BYTES;
+  }
+
   /** Null if its records are too large or too few. */
   private RecordPage readPage(int table, long number) {
-    CollectionTotals totals = store.published(table);
-    if (totals.bytes() > totals.records() * RecordPage.MAX_RECORD_BYTES) {
+    if (!hasSmallRecords(table)) {
       return null;
     }
     RecordPage.Builder builder = new RecordPage.Builder();
@@ -172,7 +229,7 @@ final class CachedBase {
         new KeyRange(
             Tables.recordKey(RecordPage.firstOf(number)),
             Tables.recordKey(RecordPage.firstOf(number + 1)));
-    try (EntryCursor records = stored(table, ids)) {
+    try (EntryCursor records = stored(table, ids, true)) {
       while (records.next()) {
         if (!builder.add(Tables.recordId(records.key()), records.value())) {
           return null;
@@ -215,9 +272,15 @@ final class CachedBase {
     return store.published(table).bytes() <= store.cache().maxBytes();
   }
 
-  /** A forward scan that bypasses the cache. */
-  EntryCursor stored(int table, KeyRange range) {
-    return view.base().scan(table, range, false);
+  /**
+   * A forward scan of records that bypasses the cache. The stable store need not cache them either
+   * if they become pages, or are too many to be still there for the next scan.
+   */
+  EntryCursor stored(int table, KeyRange range, boolean forPages) {
+    boolean tooMany = store.published(table).bytes() / STORE_CACHES > store.cache().maxBytes();
+    return tooMany || (forPages && hasSmallRecords(table))
+        ? view.base().scanOnce(table, range)
+        : view.base().scan(table, range, false);
   }
 
   /** Null if it is not cached. */

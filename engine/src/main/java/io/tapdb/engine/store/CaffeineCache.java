@@ -149,6 +149,11 @@ public final class CaffeineCache implements RecordCache {
   }
 
   @Override
+  public boolean hasRoom() {
+    return !hasEvicted;
+  }
+
+  @Override
   public boolean wantsCheapValue() {
     return !hasEvicted || ++cheapValues % CHEAP_SAMPLE == 0;
   }

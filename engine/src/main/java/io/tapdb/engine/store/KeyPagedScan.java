@@ -8,7 +8,7 @@ import java.util.Arrays;
  * reads between them becomes pages, so caching never costs a read of its own.
  */
 final class KeyPagedScan implements EntryCursor {
-  private static final int PAGE_KEYS = 256;
+  static final int PAGE_KEYS = 256;
   private static final int PAGE_BYTES = 8 << 10;
 
   private final VersionStore store;

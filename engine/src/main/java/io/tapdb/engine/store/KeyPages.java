@@ -166,24 +166,27 @@ final class KeyPages {
     cache.release(page);
   }
 
-  /** Removes the pages of a table in which a flushed layer has keys. */
-  synchronized void refresh(int table, SealedLayer flushed) {
+  /** Removes the pages of a table in which a flushed layer has keys, and returns how many. */
+  synchronized int refresh(int table, SealedLayer flushed) {
     if (before(table, null) == null) {
-      return;
+      return 0;
     }
+    int removed = 0;
     try (EntryCursor changed =
         flushed.layer().cursor(table, KeyRange.ALL, false, flushed.last().timestamp())) {
       while (changed.next()) {
         Page outdated = covering(table, changed.key());
         if (outdated != null) {
           remove(outdated);
+          removed++;
         }
         Page next = after(table, changed.key());
         if (next == null) {
-          return;
+          break;
         }
         changed.seek(next.range.low());
       }
     }
+    return removed;
   }
 }

@@ -155,6 +155,12 @@ public final class KeyRun {
     return Arrays.compareUnsigned(bytes, offsets[2 * index], offsets[2 * index + 1], key, from, to);
   }
 
+  /** The value of a key, or null. */
+  byte[] get(byte[] key) {
+    int index = ceiling(key);
+    return index < size && compare(index, key, 0, key.length) == 0 ? value(index) : null;
+  }
+
   /** The index of the first key at or after the bound. */
   private int ceiling(byte[] bound) {
     int low = 0;

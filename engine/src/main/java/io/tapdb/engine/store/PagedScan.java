@@ -105,7 +105,7 @@ final class PagedScan implements EntryCursor {
 
   private boolean findStored() {
     if (stored == null) {
-      stored = base.stored(table, new KeyRange(Tables.recordKey(next), high));
+      stored = base.stored(table, new KeyRange(Tables.recordKey(next), high), builder != null);
       stored.whileSkipping(whileSkipping);
     } else if (place == Place.ELSEWHERE) {
       stored.seek(Tables.recordKey(next));

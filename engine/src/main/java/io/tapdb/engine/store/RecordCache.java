@@ -55,6 +55,11 @@ public interface RecordCache {
   /** Counts a read that the cache has answered, or not, for its statistics. */
   default void count(boolean hit) {}
 
+  /** False once it has had to evict something. */
+  default boolean hasRoom() {
+    return true;
+  }
+
   /** Whether a value should be filled that the stable store has answered from its own memory. */
   default boolean wantsCheapValue() {
     return true;

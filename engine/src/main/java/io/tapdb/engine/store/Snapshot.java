@@ -133,9 +133,25 @@ public final class Snapshot implements AutoCloseable {
 
   /** The value of the key, or null. */
   public byte[] get(int table, byte[] key) {
+    Version version = unflushed(table, key);
+    if (version == null) {
+      return base.get(table, key, memoryOnly);
+    }
+    return RecordPatch.isPatch(table, version.value)
+        ? committed(table, Tables.recordId(key))
+        : version.value;
+  }
+
+  /** The same for one of many keys of the index on {@code _id} of a collection. */
+  public byte[] idEntry(int table, byte[] key, int recordTable) {
+    Version version = unflushed(table, key);
+    return version != null ? version.value : base.idEntry(table, key, recordTable, memoryOnly);
+  }
+
+  private Version unflushed(int table, byte[] key) {
     Version written = own == null ? null : own.find(table, key, timestamp);
     if (written != null) {
-      return written.value;
+      return written;
     }
     for (Layer layer : view.layers()) {
       if (memoryOnly && !layer.isOnHeap()) {
@@ -144,12 +160,10 @@ public final class Snapshot implements AutoCloseable {
       }
       Version version = layer.find(table, key, timestamp);
       if (version != null) {
-        return RecordPatch.isPatch(table, version.value)
-            ? committed(table, Tables.recordId(key))
-            : version.value;
+        return version;
       }
     }
-    return base.get(table, key, memoryOnly);
+    return null;
   }
 
   private static void requireAbsent(Layer onDisk, int table, byte[] key) {
@@ -170,7 +184,7 @@ public final class Snapshot implements AutoCloseable {
 
   /** Iterates over measurements in their stored order; to be closed before this snapshot. */
   public SeriesCursor series(int table, KeyRange range, boolean reverse) {
-    MergedCursor rows = new MergedCursor(unflushed(table, range, reverse), reverse, true);
+    MergedCursor rows = new MergedCursor(layerCursors(table, range, reverse), reverse, true);
     // nothing cheap tells how many measurements a range has
     records += FEW_RECORDS + 1;
     return new SeriesCursor(
@@ -180,7 +194,7 @@ public final class Snapshot implements AutoCloseable {
   }
 
   /** A cursor for each layer that has the table, newest first. */
-  private List<EntryCursor> unflushed(int table, KeyRange range, boolean reverse) {
+  private List<EntryCursor> layerCursors(int table, KeyRange range, boolean reverse) {
     if (memoryOnly && !opensAtOnce(table)) {
       throw WouldBlock.INSTANCE;
     }
@@ -210,7 +224,7 @@ public final class Snapshot implements AutoCloseable {
     if (Tables.isSeriesOrder(table)) {
       return new SeriesRows(series(table, range, reverse), reverse);
     }
-    List<EntryCursor> cursors = unflushed(table, range, reverse);
+    List<EntryCursor> cursors = layerCursors(table, range, reverse);
     if (Tables.kind(table) == Tables.RECORDS) {
       records += totals(table).records();
     }

@@ -62,6 +62,11 @@ record SplitSnapshot(
   }
 
   @Override
+  public EntryCursor scanOnce(int table, KeyRange range) {
+    return Tables.isInMemory(table) ? scan(table, range, false) : disk.scanOnce(table, range);
+  }
+
+  @Override
   public EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
     return Tables.isInMemory(table)
         ? scan(table, range, reverse)

@@ -34,6 +34,11 @@ public interface StableSnapshot extends AutoCloseable {
   /** Iterates over a range of a table. */
   EntryCursor scan(int table, KeyRange range, boolean reverse);
 
+  /** A forward {@link #scan} of what will not be read again soon, and so is not cached. */
+  default EntryCursor scanOnce(int table, KeyRange range) {
+    return scan(table, range, false);
+  }
+
   /**
    * Like {@link #scan}, without reading from disk. It or its cursor throws {@link WouldBlock} if
    * that is not possible, or for a long value.

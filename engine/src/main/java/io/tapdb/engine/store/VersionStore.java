@@ -30,6 +30,7 @@ public final class VersionStore implements AutoCloseable {
   private final SpillStore spillStore;
   private final RecordCache cache;
   private final KeyPages keyPages;
+  private final ReadAhead readAhead = new ReadAhead();
   private final StoreSettings settings;
   private final History history;
   private final Counters counters = new Counters();
@@ -102,6 +103,10 @@ public final class VersionStore implements AutoCloseable {
 
   KeyPages keyPages() {
     return keyPages;
+  }
+
+  ReadAhead readAhead() {
+    return readAhead;
   }
 
   long currentFlush() {

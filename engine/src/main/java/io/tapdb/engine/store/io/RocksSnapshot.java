@@ -120,13 +120,18 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
-    return new Walk(table, range, reverse, false);
+    return new Walk(table, range, reverse, Blocks.CACHED);
+  }
+
+  @Override
+  public EntryCursor scanOnce(int table, KeyRange range) {
+    return new Walk(table, range, false, Blocks.NOT_CACHED);
   }
 
   /** Reads the block cache. */
   @Override
   public EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
-    return new Walk(table, range, reverse, true);
+    return new Walk(table, range, reverse, Blocks.ONLY_FROM_CACHE);
   }
 
   @Override
@@ -134,6 +139,13 @@ final class RocksSnapshot implements StableSnapshot {
     options.close();
     db.releaseSnapshot(snapshot);
     snapshot.close();
+  }
+
+  /** How an iterator uses the block cache. */
+  private enum Blocks {
+    CACHED,
+    NOT_CACHED,
+    ONLY_FROM_CACHE
   }
 
   private final class Walk implements EntryCursor {
@@ -151,8 +163,8 @@ final class RocksSnapshot implements StableSnapshot {
     /** Copying through it is much faster than having the native code allocate arrays. */
     private byte[] buffer = new byte[FIRST_BYTES];
 
-    Walk(int table, KeyRange range, boolean reverse, boolean fromMemory) {
-      this.fromMemory = fromMemory;
+    Walk(int table, KeyRange range, boolean reverse, Blocks blocks) {
+      this.fromMemory = blocks == Blocks.ONLY_FROM_CACHE;
       this.table = table;
       this.reverse = reverse;
       this.range = range;
@@ -164,6 +176,9 @@ final class RocksSnapshot implements StableSnapshot {
               .setMaxSkippableInternalKeys(MAX_SKIPPED)
               .setIterateLowerBound(low)
               .setIterateUpperBound(high);
+      if (blocks == Blocks.NOT_CACHED) {
+        bounded.setFillCache(false);
+      }
       if (fromMemory) {
         // closing the last iterator over replaced files would delete them on this thread
         bounded.setReadTier(ReadTier.BLOCK_CACHE_TIER).setBackgroundPurgeOnIteratorCleanup(true);
