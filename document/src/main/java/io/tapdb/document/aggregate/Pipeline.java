@@ -173,16 +173,25 @@ public final class Pipeline {
    */
   public Rows run(Rows input, StageContext context) {
     Rows rows = input;
-    for (Stage stage : stages) {
-      rows = stage.apply(rows, context);
+    for (int i = 0; i < stages.size(); i++) {
+      int from = i;
+      rows =
+          stages.get(i) instanceof Unwind unwind
+              ? unwind.apply(rows, context, () -> dependencies(from))
+              : stages.get(i).apply(rows, context);
     }
     return rows;
   }
 
   /** The paths of the input rows that affect the result. */
   public Dependencies dependencies() {
+    return dependencies(0);
+  }
+
+  /** The same for the input of a later stage. */
+  private Dependencies dependencies(int from) {
     Dependencies needed = new Dependencies();
-    for (int i = 0; i < stages.size(); i++) {
+    for (int i = from; i < stages.size(); i++) {
       if (stages.get(i).addDependencies(needed)) {
         addMetadata(stages.subList(i + 1, stages.size()), needed);
         return needed;

@@ -12,17 +12,22 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldNameTable;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ValueLimits;
+import java.util.function.Supplier;
 
 /** {@code $unwind}: one row per element of an array. */
 record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean preserve)
     implements Stage {
   /** Up to this size, copying the other fields for each element costs less than sharing them. */
   private static final int WIDE_BYTES = 2048;
+
+  /** From so many rows on it pays to find out which fields are needed. */
+  static final int MANY_ROWS = 100;
 
   static Stage parse(Value specification, PipelineContext context) {
     if (specification.isString()) {
@@ -108,11 +113,22 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
 
   @Override
   public Rows apply(Rows input, StageContext context) {
-    return new Unwound(input, context.operation());
+    return new Unwound(input, context.operation(), null);
+  }
+
+  /** The same, free to leave out the fields that neither this nor a later stage needs. */
+  Rows apply(Rows input, StageContext context, Supplier<Dependencies> needed) {
+    return new Unwound(input, context.operation(), needed);
   }
 
   private final class Unwound extends TransformedRows {
     private final WorkMeter meter;
+    private final Supplier<Dependencies> needed;
+    private long arrays;
+
+    /** The only fields that results need, or null. */
+    private FieldNameTable kept;
+
     private Doc row;
     private FieldCursor elements;
 
@@ -124,9 +140,10 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
 
     private long index;
 
-    Unwound(Rows input, Operation operation) {
+    Unwound(Rows input, Operation operation, Supplier<Dependencies> needed) {
       super(input, operation);
       this.meter = operation.meter();
+      this.needed = needed;
     }
 
     @Override
@@ -149,7 +166,7 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
         }
         Value value = path.valueIn(row);
         if (value.isArray() && !value.doc().isEmpty()) {
-          row = row.compact();
+          row = narrowed(row);
           memory().resize(row.length());
           elements = path.valueIn(row).doc().fields();
           index = 0;
@@ -161,6 +178,31 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
           return indexed(row, Value.NULL);
         }
       }
+    }
+
+    private Doc narrowed(Doc whole) {
+      if (++arrays == MANY_ROWS && needed != null) {
+        kept = topFields(needed.get());
+      }
+      if (kept == null || Metadata.isOn(whole)) {
+        return whole.compact();
+      }
+      DocWriter narrow = new DocWriter();
+      FieldCursor field = whole.fields();
+      while (field.next()) {
+        if (kept.find(field) >= 0) {
+          narrow.copy(field);
+        }
+      }
+      return narrow.build();
+    }
+
+    private FieldNameTable topFields(Dependencies read) {
+      read.paths().forEach(each -> meter.pass(each.length()));
+      return read.isWhole()
+          ? null
+          : new FieldNameTable(
+              read.paths().stream().map(each -> each.split("[.]", 2)[0]).distinct().toList());
     }
 
     private Doc unwound(Value element) {

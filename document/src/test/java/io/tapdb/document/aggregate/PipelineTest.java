@@ -24,9 +24,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PipelineTest {
+  /** Compared with the same pipeline in which a {@code $redact} reads whole rows. */
+  @Test
+  void unwindLeavesOutOnlyTheFieldsThatNoLaterStageNeeds() {
+    String input =
+        IntStream.range(0, 2 * Unwind.MANY_ROWS)
+            .mapToObj(
+                "{_id: %1$d, a: [{n: 1}, {n: %1$d}], b: {c: [%1$d, 2]}, d: 3, e: 4}"::formatted)
+            .collect(Collectors.joining(", ", "[", "]"));
+    for (String rest :
+        List.of(
+            "{$group: {_id: '$a.n', d: {$sum: '$d'}}}, {$sort: {_id: 1}}",
+            "{$match: {$expr: {$gt: ['$a.n', '$e']}}}, {$project: {i: 1, 'b.c': 1}}",
+            "{$unwind: '$b.c'}, {$sort: {'b.c': -1, _id: 1, i: 1}}, {$project: {_id: 0, a: 1}}",
+            "{$lookup: {from: 'f', localField: 'd', foreignField: '_id', as: 'f'}}, {$project: {f: 1}}",
+            "{$addFields: {x: '$e'}}, {$replaceWith: {x: '$x', all: '$$ROOT'}}",
+            "{$facet: {one: [{$count: 'n'}], other: [{$sortByCount: '$d'}]}}",
+            "{$unset: 'd'}")) {
+      PipelineFixture fixture = new PipelineFixture().with("f", "[{_id: 3}]");
+      String unwind = "[{$unwind: {path: '$a', includeArrayIndex: 'i'}}, ";
+      assertThat(fixture.run(unwind + rest + "]", input))
+          .as(rest)
+          .isNotEmpty()
+          .hasToString(
+              fixture.run(unwind + "{$redact: '$$KEEP'}, " + rest + "]", input).toString());
+    }
+  }
+
   @Test
   void stagesAreOptimized() {
     for (String[] row :
