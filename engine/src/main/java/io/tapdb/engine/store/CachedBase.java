@@ -19,9 +19,6 @@ final class CachedBase {
    */
   private static final int MAX_WITHOUT_WAITING = 128;
 
-  /** The stable store's own cache is about so many times as large as the record cache. */
-  private static final int STORE_CACHES = 4;
-
   private final VersionStore store;
   private final View view;
   private int readWithoutWaiting;
@@ -35,6 +32,9 @@ final class CachedBase {
 
   /** That page, if it has been found or read. */
   private RecordPage page;
+
+  /** Of the table in which a key was missing last, or null. */
+  private TableEnd end;
 
   /** Of the time series collection that was read last. */
   private SeriesRecords measurements;
@@ -114,9 +114,17 @@ final class CachedBase {
           ? measurement(table, Tables.recordId(key), memoryOnly)
           : read(table, key, memoryOnly);
     }
+    if (end != null && end.isBeyond(table, key)) {
+      return null;
+    }
     byte[] cached = valid(store.cache().get(table, key));
     store.cache().count(cached != null);
-    return cached != null ? cached : read(table, key, memoryOnly);
+    byte[] value = cached != null ? cached : read(table, key, memoryOnly);
+    if (value == null && !memoryOnly) {
+      end = end == null ? new TableEnd(view.base()) : end;
+      end.missed(table);
+    }
+    return value;
   }
 
   /** The same for one of many keys of the index on {@code _id} of a collection. */
@@ -140,10 +148,7 @@ final class CachedBase {
     KeyRange gap = store.keyPages().untilNextPage(table, new KeyRange(key, null), false);
     byte[] found = null;
     try (EntryCursor entries = new KeyPagedScan(store, view, table, gap, false, false)) {
-      entries.whileSkipping(
-          () -> {
-            throw WouldBlock.INSTANCE;
-          });
+      entries.whileSkipping(WouldBlock::raise);
       for (int i = 0; i < KeyPagedScan.PAGE_KEYS && entries.next(); i++) {
         found = i == 0 && Arrays.equals(entries.key(), key) ? entries.value() : found;
       }
@@ -277,7 +282,7 @@ final class CachedBase {
    * if they become pages, or are too many to be still there for the next scan.
    */
   EntryCursor stored(int table, KeyRange range, boolean forPages) {
-    boolean tooMany = store.published(table).bytes() / STORE_CACHES > store.cache().maxBytes();
+    boolean tooMany = store.published(table).bytes() > view.base().cacheBytes();
     return tooMany || (forPages && hasSmallRecords(table))
         ? view.base().scanOnce(table, range)
         : view.base().scan(table, range, false);

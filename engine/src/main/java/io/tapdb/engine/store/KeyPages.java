@@ -19,12 +19,23 @@ final class KeyPages {
   private final RecordCache cache;
   private final ConcurrentNavigableMap<Place, Page> pages = new ConcurrentSkipListMap<>();
 
-  /** A key of a table; null is after all its keys. */
+  /**
+   * A key of a table; null is after all its keys.
+   *
+   * @param head its first bytes, which mostly spare a search the look at the array
+   */
   @SuppressWarnings("ArrayRecordComponent")
-  private record Place(int table, byte[] key) implements Comparable<Place> {
+  private record Place(int table, long head, byte[] key) implements Comparable<Place> {
+    Place(int table, byte[] key) {
+      this(table, key == null ? -1 : Tables.recordId(Arrays.copyOf(key, Long.BYTES)), key);
+    }
+
     @Override
     public int compareTo(Place other) {
-      return table != other.table ? Integer.compare(table, other.table) : compare(key, other.key);
+      if (table != other.table) {
+        return Integer.compare(table, other.table);
+      }
+      return head != other.head ? Long.compareUnsigned(head, other.head) : compare(key, other.key);
     }
   }
 

@@ -74,6 +74,11 @@ record SplitSnapshot(
   }
 
   @Override
+  public long cacheBytes() {
+    return disk.cacheBytes();
+  }
+
+  @Override
   public void close() {
     disk.close();
   }

@@ -47,6 +47,11 @@ public interface StableSnapshot extends AutoCloseable {
     throw WouldBlock.INSTANCE;
   }
 
+  /** How much the store caches of what it reads from disk. */
+  default long cacheBytes() {
+    return Long.MAX_VALUE;
+  }
+
   /** How much the tables in memory may take of the heap. */
   default long maxMemoryBytes() {
     return 0;

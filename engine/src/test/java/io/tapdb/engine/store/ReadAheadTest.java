@@ -101,6 +101,19 @@ class ReadAheadTest {
   }
 
   @Test
+  void idsAfterTheGreatestAreSoonNotLookedUp() throws IOException {
+    Scene scene = new Scene(1 << 22);
+    try (Snapshot snapshot = scene.store.open()) {
+      for (long id = COUNT; id < COUNT + 100; id++) {
+        assertThat(snapshot.get(IDS, Tables.recordKey(id))).isNull();
+      }
+      assertThat(scene.cache.statistics()).containsEntry("misses", (long) TableEnd.MISSES);
+      assertThat(snapshot.get(IDS, Tables.recordKey(COUNT - 1))).isNotNull();
+      assertThat(snapshot.get(RECORDS, Tables.recordKey(COUNT - 1))).isNotNull();
+    }
+  }
+
+  @Test
   void everySnapshotFindsTheIdsOfItsOwnState() {
     Seeds.forEach(
         10,

@@ -43,12 +43,14 @@ final class RocksSnapshot implements StableSnapshot {
   private final Snapshot snapshot;
   private final ReadOptions options;
   private final DeadRanges dead;
+  private final long cacheBytes;
 
   /** Takes over the snapshot; the ranges are those of the same state. */
-  RocksSnapshot(RocksDB db, Snapshot snapshot, DeadRanges dead) {
+  RocksSnapshot(RocksDB db, Snapshot snapshot, DeadRanges dead, long cacheBytes) {
     this.db = db;
     this.snapshot = snapshot;
     this.dead = dead;
+    this.cacheBytes = cacheBytes;
     this.options = new ReadOptions().setSnapshot(snapshot);
   }
 
@@ -132,6 +134,11 @@ final class RocksSnapshot implements StableSnapshot {
   @Override
   public EntryCursor scanFromMemory(int table, KeyRange range, boolean reverse) {
     return new Walk(table, range, reverse, Blocks.ONLY_FROM_CACHE);
+  }
+
+  @Override
+  public long cacheBytes() {
+    return cacheBytes;
   }
 
   @Override

@@ -204,7 +204,8 @@ public final class RocksStableStore implements StableStore {
     DeadRanges before = dead;
     Snapshot snapshot = db.getSnapshot();
     boolean sameState = before != null && before == dead;
-    return new RocksSnapshot(db, snapshot, sameState ? before : new DeadRanges());
+    return new RocksSnapshot(
+        db, snapshot, sameState ? before : new DeadRanges(), settings.maxBytes());
   }
 
   @Override
