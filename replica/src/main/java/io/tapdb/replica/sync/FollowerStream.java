@@ -23,7 +23,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   /** The maximum number of bytes in flight to a follower that has to catch up. */
   private static final long WINDOW_BYTES = DataMetrics.MAX_WAITING;
 
-  private record Sent(OpTime last, long bytes) {}
+  private record Sent(OpTime last, long bytes, long nanos) {}
 
   private final OplogServer source;
   private final FollowerStreamRequest opening;
@@ -31,7 +31,9 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   private final OplogReader reader;
   private final Deque<Sent> inFlight = new ArrayDeque<>();
   private final CommitNotices notices = new CommitNotices();
+  private final BatchPace pace;
   private boolean lookingAgain;
+  private boolean pacing;
   private long bytesInFlight;
   private boolean lastWasFull;
   private SourceFacts reported;
@@ -58,6 +60,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     this.receivedAtNanos = source.nowNanos();
     this.reportedAtNanos = receivedAtNanos;
     this.sentUpTo = opening.last();
+    this.pace = new BatchPace(receivedAtNanos);
   }
 
   long bytesInFlight() {
@@ -181,8 +184,17 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     OpTime before;
     do {
       before = reader.at();
-      if (canSendMore()) {
+      long wait = waitMillis();
+      if (wait == 0) {
         reader.take(PORTION, this);
+      } else if (wait != BatchPace.UNTIL_ANSWERED && !pacing) {
+        pacing = true;
+        source.later(
+            wait,
+            () -> {
+              pacing = false;
+              pump();
+            });
       }
     } while (!ended && !reader.at().equals(before));
   }
@@ -190,10 +202,19 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
   /**
    * Whether new entries would be sent at once. While the follower syncs a batch to disk, further
    * entries are collected and sent together, so the busier a set is, the less each entry costs.
-   * Only a follower that is far behind gets several full batches in succession.
+   * Only a follower that is far behind or far away has several batches in flight.
    */
   boolean canSendMore() {
-    return inFlight.isEmpty() || (lastWasFull && bytesInFlight < WINDOW_BYTES);
+    return waitMillis() == 0;
+  }
+
+  private long waitMillis() {
+    if (bytesInFlight >= WINDOW_BYTES) {
+      return BatchPace.UNTIL_ANSWERED;
+    }
+    return inFlight.isEmpty() || lastWasFull
+        ? 0
+        : pace.waitMillis(inFlight.size(), inFlight.getLast().nanos(), source.nowNanos());
   }
 
   @Override
@@ -206,7 +227,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     for (RawEntry entry : entries) {
       bytes += SourceMessage.ENTRY_HEADER_BYTES + entry.bytes().length;
     }
-    inFlight.add(new Sent(last, bytes));
+    inFlight.add(new Sent(last, bytes, source.nowNanos()));
     bytesInFlight += bytes;
     lastWasFull = bytes >= PORTION.bytes() / 2 || entries.size() == PORTION.count();
     OpTime previous = sentUpTo;
@@ -287,7 +308,9 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
     boolean freed = awaitsAnswer;
     awaitsAnswer = false;
     while (!inFlight.isEmpty() && !inFlight.peek().last().isAfter(last)) {
-      bytesInFlight -= inFlight.remove().bytes();
+      Sent answered = inFlight.remove();
+      bytesInFlight -= answered.bytes();
+      pace.answered(answered.nanos(), receivedAtNanos);
       freed = true;
     }
     if (freed) {

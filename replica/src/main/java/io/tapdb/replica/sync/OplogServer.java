@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /**
  * Serves the oplog to other members: sends each follower the new entries, together with the commit
- * point, as soon as the previous batch is on that follower's disk.
+ * point, as soon as the previous batch is on that follower's disk, or earlier if it is far away.
  *
  * <p>Everything runs on one executor and nothing blocks. The number of bytes in flight to a slow
  * follower is limited, and a worker reads the disk for one that is far behind.

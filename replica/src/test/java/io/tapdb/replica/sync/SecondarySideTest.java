@@ -54,6 +54,33 @@ class SecondarySideTest {
   }
 
   @Test
+  void aFollowerThatAnswersLateGetsEntriesWithoutWaitingForItsAnswer() {
+    try (PlaneScene scene = new PlaneScene(2)) {
+      TestPlane primary = scene.lead(0);
+      TestPlane follower = scene.plane(1);
+      // the fast answers of the beginning count for two minutes
+      for (int id = 0; id < 3 * BatchPace.EVIDENCE; id++) {
+        follower.threads.committing(false);
+        write(primary, id, 1);
+        scene.advance(100);
+        follower.threads.committing(true);
+        scene.settle();
+        scene.advance(2000);
+      }
+      follower.threads.committing(false);
+      write(primary, 1000, 1);
+      OpTime first = primary.last();
+      write(primary, 1001, 2);
+      assertThat(follower.last()).isEqualTo(first);
+      scene.advance(50);
+      assertThat(follower.last()).isEqualTo(primary.last());
+      follower.threads.committing(true);
+      scene.settle();
+      assertEqual(scene);
+    }
+  }
+
+  @Test
   void appliedEntriesAreReportedBeforeTheirFsyncOnlyIfWritersWaitForThat() {
     try (PlaneScene scene = new PlaneScene(2)) {
       TestPlane primary = scene.lead(0);

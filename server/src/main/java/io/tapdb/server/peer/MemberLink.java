@@ -37,7 +37,9 @@ final class MemberLink implements AutoCloseable {
   /** Larger than any message, with its framing. */
   private static final int MESSAGE_BYTES = 64 << 20;
 
-  private static final int WINDOW_BYTES = 4 << 20;
+  /** What may be in flight on a stream: 200 to 400 MB a second at a round trip of 40 ms. */
+  private static final int WINDOW_BYTES = 16 << 20;
+
   private static final int MIN_READ_BYTES = 64;
   private static final int FIRST_READ_BYTES = 2 << 10;
   private static final int MAX_READ_BYTES = 512 << 10;
