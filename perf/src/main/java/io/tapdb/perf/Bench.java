@@ -14,11 +14,13 @@ import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.query.GrowthBenchmark;
 import io.tapdb.perf.query.QueryBenchmark;
 import io.tapdb.perf.series.SeriesBenchmark;
+import io.tapdb.perf.set.DistanceBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.FlowBenchmark;
 import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.set.MirrorBenchmark;
 import io.tapdb.perf.set.ReplicationBenchmark;
+import io.tapdb.perf.set.SerialBenchmark;
 import io.tapdb.perf.set.WriteBenchmark;
 import io.tapdb.perf.startup.EmbeddedBenchmark;
 import io.tapdb.perf.startup.StartupBenchmark;
@@ -54,6 +56,8 @@ import picocli.CommandLine.Option;
       WriteBenchmark.class,
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
+      DistanceBenchmark.class,
+      SerialBenchmark.class,
       LinkBenchmark.class,
       YcsbBenchmark.class,
       StartupBenchmark.class,

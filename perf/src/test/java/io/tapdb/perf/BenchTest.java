@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each benchmark in its shortest form. */
@@ -204,6 +205,44 @@ class BenchTest {
             "two updates, in a transaction / alone: CPU time",
             "an update, with 1,000 open transactions / without",
             "other writes wait for a commit of 40 MB");
+  }
+
+  @Test
+  @Tag("soak")
+  void aSetIsMeasuredWithDistantMembers() throws IOException {
+    List<Document> findings =
+        run(
+            "distance",
+            "--trial",
+            "--trips=40",
+            "--warm-up=1",
+            "--pairs=1",
+            "--seconds=1",
+            "--rate=50",
+            "--documents=2000");
+    assertThat(findings)
+        .extracting(finding -> finding.getString("name"))
+        .containsExactly(
+            "a lone majority write, 40 ms apart",
+            "one of 50 a second, 40 ms apart",
+            "catching up, 40 ms apart",
+            "initial sync, 40 ms apart");
+  }
+
+  /** Fails when a method by which a stage is recognised gets another name. */
+  @Test
+  @Tag("soak")
+  @EnabledForJreRange(minVersion = 25)
+  void eachSerialStageIsFoundInTheSamples() throws IOException {
+    assertThat(run("serial", "--trial", "--warm-up=0.5", "--seconds=4", "--documents=2000"))
+        .hasSize(6)
+        .flatExtracting(Document::keySet)
+        .contains(
+            "commit lane",
+            "sending and receiving entries",
+            "parsing entries",
+            "writing the oplog, replying",
+            "flushing");
   }
 
   @Test

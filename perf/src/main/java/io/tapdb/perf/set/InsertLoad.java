@@ -7,6 +7,7 @@ import io.tapdb.driver.TapWriteConcern;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.bson.Document;
 import org.bson.types.Binary;
 
@@ -41,5 +42,10 @@ final class InsertLoad {
 
   CompletableFuture<?> insert() {
     return collection.insertOne(next());
+  }
+
+  /** Inserts so many with one command. */
+  CompletableFuture<?> insert(int count) {
+    return collection.insertMany(Stream.generate(this::next).limit(count).toList());
   }
 }
