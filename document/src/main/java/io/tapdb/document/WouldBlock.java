@@ -15,10 +15,11 @@ public final class WouldBlock extends RuntimeException {
   @SuppressWarnings("StaticAssignmentOfThrowable") // it has no stack trace to fill in
   public static final WouldBlock INSTANCE = new WouldBlock();
 
-  /** Throws it. */
-  public static void raise() {
-    throw INSTANCE;
-  }
+  /** For a callback that is to end the work. */
+  public static final Runnable RAISE =
+      () -> {
+        throw INSTANCE;
+      };
 
   private WouldBlock() {
     super("the data is not in memory, or the work would take long", null, false, false);

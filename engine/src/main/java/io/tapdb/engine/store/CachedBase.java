@@ -148,7 +148,7 @@ final class CachedBase {
     KeyRange gap = store.keyPages().untilNextPage(table, new KeyRange(key, null), false);
     byte[] found = null;
     try (EntryCursor entries = new KeyPagedScan(store, view, table, gap, false, false)) {
-      entries.whileSkipping(WouldBlock::raise);
+      entries.whileSkipping(WouldBlock.RAISE);
       for (int i = 0; i < KeyPagedScan.PAGE_KEYS && entries.next(); i++) {
         found = i == 0 && Arrays.equals(entries.key(), key) ? entries.value() : found;
       }

@@ -39,6 +39,11 @@ final class History {
   /** Whether that time had not passed at the last trim. */
   private boolean isRead;
 
+  /** Whether a state was looked for since the last trim, and until when that counts. */
+  private boolean wanted;
+
+  private long wantedUntilMillis = Long.MIN_VALUE;
+
   History(StoreSettings settings) {
     this.settings = settings;
     this.millis = settings.historyMillis();
@@ -53,6 +58,11 @@ final class History {
   void noteSnapshotRead(long nowMillis) {
     readUntilMillis = nowMillis + millis;
     isRead = true;
+  }
+
+  /** Notes that a reader, such as a link that lags, has looked for a state. */
+  void noteWanted() {
+    wanted = true;
   }
 
   /** Keeps the state at that timestamp readable; it must be readable now. */
@@ -81,11 +91,14 @@ final class History {
    */
   List<View> trim(long nowMillis, long unflushedBytes) {
     isRead = nowMillis <= readUntilMillis;
+    wantedUntilMillis = wanted ? nowMillis + millis : wantedUntilMillis;
+    wanted = false;
+    long most = nowMillis <= wantedUntilMillis ? Long.MAX_VALUE : UNREAD_BYTES;
     List<View> dropped = new ArrayList<>();
     for (Past past : List.copyOf(oldestFirst)) {
       boolean old = nowMillis - past.retiredMillis() > millis;
       boolean fillsDisk = bytesOnDisk() > settings.historyBytes() * DISK_SHARE;
-      boolean fillsHeap = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > UNREAD_BYTES);
+      boolean fillsHeap = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > most);
       if (!old && !fillsDisk && !fillsHeap) {
         break;
       }

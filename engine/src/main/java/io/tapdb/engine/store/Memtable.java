@@ -60,18 +60,20 @@ final class Memtable implements Layer {
    */
   boolean patch(int table, long recordId, long timestamp, byte[] patch) {
     Version newest = newestRecord(table, recordId);
-    byte[] sinceBelow = patch;
+    if (newest != null && !RecordPatch.isPatch(table, newest.value)) {
+      return false;
+    }
+    byte[] sinceBelow = newest == null ? patch : RecordPatch.join(newest.value, patch);
+    if (sinceBelow == null) {
+      return false;
+    }
+    hasPatches = true;
+    put(table, Tables.recordKey(recordId), timestamp, sinceBelow);
     if (newest == null) {
-      heapBytes = heapBytes + RecordPatch.recordLength(patch) / PATCHED_SHARE;
-    } else {
-      sinceBelow =
-          RecordPatch.isPatch(table, newest.value) ? RecordPatch.join(newest.value, patch) : null;
+      long counted = heapBytes;
+      heapBytes = counted + RecordPatch.recordLength(patch) / PATCHED_SHARE;
     }
-    if (sinceBelow != null) {
-      hasPatches = true;
-      put(table, Tables.recordKey(recordId), timestamp, sinceBelow);
-    }
-    return sinceBelow != null;
+    return true;
   }
 
   /** Adds a version of each key of a run, to a table that is read in ranges; commit lane only. */

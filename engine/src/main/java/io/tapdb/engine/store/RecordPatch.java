@@ -16,6 +16,9 @@ import java.util.zip.CRC32C;
  * is an offset and a length in the old record, or {@link #NEW} and a length, followed by the bytes.
  */
 public final class RecordPatch {
+  /** While more layers wait for their flush, records are put whole, so that reads stay short. */
+  static final int MAX_LAYERS = 4;
+
   /** Stands where a document has its length, as which it would be negative. */
   private static final int MARK = 0xA7C4_50F1;
 

@@ -72,6 +72,11 @@ public final class Snapshot implements AutoCloseable {
     return memoryOnly ? same.memoryOnly() : same;
   }
 
+  /** The state of the stable store below the layers. */
+  StableSnapshot stable() {
+    return view.base();
+  }
+
   /** Whether this snapshot holds memory that a new one would not. */
   public boolean isOutdated() {
     return store.currentFlush() != view.flush();

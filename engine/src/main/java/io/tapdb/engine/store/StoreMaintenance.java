@@ -206,8 +206,9 @@ public final class StoreMaintenance {
   }
 
   private void flush(SealedLayer oldest, long nowMillis) throws IOException {
-    try (StableSnapshot before = stableStore.snapshot();
-        FlushEntries entries = new FlushEntries(oldest, droppedTables.emptied(), before)) {
+    // not the stable store's newest state, which an attempt that failed late may have changed
+    try (Snapshot now = store.open();
+        FlushEntries entries = new FlushEntries(oldest, droppedTables.emptied(), now.stable())) {
       stableStore.flush(entries, oldest.last());
     }
     droppedTables.flushed(oldest.dropped());

@@ -38,7 +38,7 @@ final class TableEnd {
     }
     if (++misses == MISSES) {
       try (EntryCursor keys = base.scan(table, KeyRange.ALL, true)) {
-        keys.whileSkipping(WouldBlock::raise);
+        keys.whileSkipping(WouldBlock.RAISE);
         last = keys.next() ? keys.key() : null;
         known = true;
       } catch (WouldBlock manyRemoved) {

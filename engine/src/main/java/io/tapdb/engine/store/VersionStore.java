@@ -170,6 +170,9 @@ public final class VersionStore implements AutoCloseable {
       return null;
     }
     boolean recent = Long.compareUnsigned(view.firstTimestamp(), timestamp) <= 0;
+    if (!recent) {
+      history.noteWanted();
+    }
     View found = recent ? view : history.find(timestamp);
     return found != null && found.acquire() ? new Snapshot(this, found, timestamp) : null;
   }
@@ -288,7 +291,9 @@ public final class VersionStore implements AutoCloseable {
     // where the stable store is in memory, its room is judged by the size of the memtables
     boolean isOnDisk = !Tables.isInMemory(table) && stableStore.roomBytes() == Long.MAX_VALUE;
     lastPut = opTime;
-    return isOnDisk && active.patch(table, recordId, opTime.timestamp(), patch);
+    return isOnDisk
+        && view.layers().size() <= RecordPatch.MAX_LAYERS
+        && active.patch(table, recordId, opTime.timestamp(), patch);
   }
 
   /** The same for many keys of an index other than that on {@code _id}. */

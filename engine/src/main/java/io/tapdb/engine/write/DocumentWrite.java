@@ -173,6 +173,10 @@ final class DocumentWrite {
     return patch;
   }
 
+  int patchBytes() {
+    return patch == null ? 0 : patch.length;
+  }
+
   /** Whether it is a delete by retention. */
   boolean isExpired() {
     return expired;
@@ -240,8 +244,7 @@ final class DocumentWrite {
   long heapBytes() {
     long documents = (before == null ? 0L : before.length()) + (after == null ? 0 : after.length());
     long packed = keys.size() < KeyPuts.MANY ? 0 : bytes - (after == null ? 0 : after.length());
-    long patchBytes = patch == null ? 0 : patch.length;
-    return WRITE_BYTES + documents + patchBytes + keyBytes + uniqueBytes + packed;
+    return WRITE_BYTES + documents + patchBytes() + keyBytes + uniqueBytes + packed;
   }
 
   /** Size in bytes of both versions and of the changed keys. */

@@ -237,7 +237,7 @@ public final class Transaction {
             write.before() == null
                 || hasWritten(write.collection().recordTable(), write.recordId());
         size += onlyAfter ? write.bytes() : write.handledBytes();
-        size += (1L + write.keys().size()) * OwnLayer.ENTRY_BYTES;
+        size += (1L + write.keys().size()) * OwnLayer.ENTRY_BYTES + write.patchBytes();
       }
     }
     return size;

@@ -194,9 +194,11 @@ class HistoryTest {
     roomy.add(view(20, 1), 0);
     roomy.trim(0, 0).forEach(View::release);
     assertThat(closed).containsExactly(10L);
-    roomy.noteSnapshotRead(0);
+    roomy.noteWanted();
     roomy.add(view(30, 2 * History.UNREAD_BYTES), 0);
     assertThat(roomy.trim(0, 0)).isEmpty();
+    roomy.add(view(40, 2 * History.UNREAD_BYTES), 300_001);
+    assertThat(roomy.trim(300_001, 0)).hasSize(3);
   }
 
   @Test

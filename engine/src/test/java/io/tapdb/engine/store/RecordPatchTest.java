@@ -111,6 +111,21 @@ class RecordPatchTest {
   }
 
   @Test
+  void onlyAFewLayersThatWaitForTheirFlushGetPatches() {
+    StoreSettings settings = StoreSettings.ofHeap(1 << 28);
+    try (VersionStore store =
+        new VersionStore(new HeapStableStore(), new HeapSpillStore(), RecordCache.NONE, settings)) {
+      byte[] record = new byte[LENGTH];
+      store.put(TABLE, Tables.recordKey(1), new OpTime(1, 1), record);
+      for (int layer = 2; layer <= RecordPatch.MAX_LAYERS + 1; layer++) {
+        store.seal();
+        assertThat(store.patch(TABLE, 1, new OpTime(layer, 1), between(record, record)))
+            .isEqualTo(layer <= RecordPatch.MAX_LAYERS);
+      }
+    }
+  }
+
+  @Test
   void snapshotsShowWholeRecordsThroughSealsSpillsAndFlushes() {
     Seeds.forEach(30, random -> new Life(random).run());
   }
@@ -135,15 +150,21 @@ class RecordPatchTest {
       for (int step = 0; step < 300; step++) {
         switch (random.nextInt(12)) {
           case 0 -> store.seal();
-          case 1 -> store.maintenance().advanceStable(at(random.nextInt(states.size())));
-          case 2, 3 -> store.maintenance().maintain(step);
+          case 1 -> store.maintenance().advanceStable(at(Math.max(0, states.size() - 3)));
+          case 2, 3 -> maintain(step);
           case 4, 5 -> check(states.size() - 1);
           case 6 -> check(random.nextInt(states.size()));
           default -> write();
         }
       }
-      assertThat(patches).isGreaterThan(10);
+      assertThat(patches).isPositive();
       store.close();
+    }
+
+    private void maintain(long nowMillis) throws IOException {
+      for (int i = random.nextInt(6); i > 0; i--) {
+        store.maintenance().maintain(nowMillis);
+      }
     }
 
     private static OpTime at(int entry) {
