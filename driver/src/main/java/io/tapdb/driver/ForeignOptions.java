@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.driver;
 
+import io.tapdb.proto.spelling.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -100,12 +101,13 @@ final class ForeignOptions {
   private IllegalArgumentException unknown(String given) {
     List<String> names = new ArrayList<>(used);
     IDLE.values().forEach(names::addAll);
-    String meant = Spelling.nearest(given, names);
     return new IllegalArgumentException(
         "The URI option '"
             + given
             + "' is not known"
-            + (meant == null ? "." : "; did you mean '" + meant + "'?"));
+            + Spelling.nearest(given, names)
+                .map(meant -> "; did you mean '" + meant + "'?")
+                .orElse("."));
   }
 
   /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server;
 
-import io.tapdb.server.config.SimilarNames;
+import io.tapdb.proto.spelling.Spelling;
 import java.security.Security;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -56,7 +56,8 @@ public final class Main {
     String beginning = typed.substring(0, Math.min(typed.length(), 3));
     Set<String> options = refused.getCommandLine().getCommandSpec().optionsMap().keySet();
     return (hasPassword(given) ? discreetly(typed) : refused.getMessage())
-        + SimilarNames.closest(typed, options.stream().filter(each -> each.startsWith(beginning)))
+        + Spelling.nearest(
+                typed, options.stream().filter(each -> each.startsWith(beginning)).toList())
             .map(meant -> "; did you mean " + meant + "?")
             .orElse("");
   }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell;
 
+import io.tapdb.proto.spelling.Spelling;
 import io.tapdb.shell.cli.Messages;
 import io.tapdb.shell.cli.MongoOptions;
 import io.tapdb.shell.cli.Secrets;
-import io.tapdb.shell.cli.Spelling;
 import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.cluster.ClusterCommand;
 import io.tapdb.shell.console.ShellCommand;
@@ -99,9 +99,10 @@ public final class Main implements Runnable {
   private static String reason(ParameterException refused) {
     if (refused instanceof UnmatchedArgumentException unknown) {
       return refused.getMessage()
-          + Spelling.correct(
+          + Spelling.nearest(
                   unknown.getUnmatched().getFirst().split("=", 2)[0],
-                  refused.getCommandLine().getCommandSpec().optionsMap().keySet())
+                  refused.getCommandLine().getCommandSpec().optionsMap().keySet(),
+                  1)
               .map(meant -> "; did you mean " + meant + "?")
               .or(() -> insteadOf(unknown).map(instead -> "; " + instead))
               .orElse("");

@@ -4,8 +4,8 @@ package io.tapdb.tools;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Printable;
 import io.tapdb.document.TapdbException;
+import io.tapdb.proto.spelling.Spelling;
 import io.tapdb.server.config.EmptyFlags;
-import io.tapdb.server.config.SimilarNames;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.shell.cli.Secrets;
 import io.tapdb.tools.backup.BackupCommand;
@@ -110,8 +110,6 @@ public final class Main {
     return "Unknown option: '"
         + typed
         + "'"
-        + SimilarNames.closest(typed, options.stream())
-            .map(meant -> "; did you mean " + meant + "?")
-            .orElse("");
+        + Spelling.nearest(typed, options).map(meant -> "; did you mean " + meant + "?").orElse("");
   }
 }

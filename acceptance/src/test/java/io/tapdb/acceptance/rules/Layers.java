@@ -70,7 +70,7 @@ final class Layers {
     allowed.put("server", with(logic, "replica", "proto"));
     allowed.put("embedded", with(logic, "replica", "server"));
     allowed.put("driver", Set.of("proto"));
-    allowed.put("shell", Set.of("driver"));
+    allowed.put("shell", Set.of("proto", "driver"));
     allowed.put("tools", with(logic, "proto", "replica", "server", "driver", "shell"));
     allowed.put("sim", with(logic, "replica"));
     return allowed;

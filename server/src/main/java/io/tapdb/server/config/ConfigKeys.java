@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.config;
 
+import io.tapdb.proto.spelling.Spelling;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,7 +126,7 @@ final class ConfigKeys {
 
   /** The key that was probably meant; empty if none is similar. */
   static Optional<String> similar(String key) {
-    return SimilarNames.closest(key, known().filter(each -> !each.endsWith(".")));
+    return Spelling.nearest(key, known().filter(each -> !each.endsWith(".")).toList());
   }
 
   /** The only key with the same last name, which this one probably is under the wrong heading. */
