@@ -337,7 +337,7 @@ public final class CommitLane implements Writer {
     queue.failKilledWrites();
     waiting.failKilledWrites();
     turns.failKilledWrites();
-    transactions.checkWaiting();
+    transactions.waits().checkWaiting();
   }
 
   /** Refuses every write from now on. */
@@ -360,7 +360,7 @@ public final class CommitLane implements Writer {
         boolean done = true;
         switch (item) {
           case WriteJob<?> job -> writeProcessor.run(job);
-          case TransactionStatement<?> statement -> transactions.run(statement);
+          case TransactionStatement<?> statement -> transactions.waits().run(statement);
           case LaneItem.Errand errand -> errand.work().run();
           case OplogBatch batch -> {
             if (!step(batch)) {

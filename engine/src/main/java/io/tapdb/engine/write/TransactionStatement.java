@@ -207,8 +207,10 @@ final class TransactionStatement<R> implements LaneItem {
     if (attempts < ATTEMPTS_OUTSIDE) {
       task.operation().workers(workers).execute(() -> guarded(() -> retry(false)));
     } else {
-      transactions.planInTurn(
-          this, attempts >= ATTEMPTS_WITHOUT_WIDE_TURN, () -> guarded(() -> begin(false)));
+      transactions
+          .waits()
+          .planInTurn(
+              this, attempts >= ATTEMPTS_WITHOUT_WIDE_TURN, () -> guarded(() -> begin(false)));
     }
     return false;
   }

@@ -18,11 +18,10 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executor;
 
 /**
- * The open transactions of a lane. What they write stays with them until the commit; the lane only
- * notes which documents and unique values they have written ({@link Claims}), so that others wait.
+ * The open transactions of a lane, from their beginning to their commit or end. What they write
+ * stays with them until the commit; {@link TransactionWaits} keeps others off those documents.
  * Thread-safe; methods marked "lane only" are not.
  */
 public final class Transactions {
@@ -53,10 +52,8 @@ public final class Transactions {
   private final CatalogHistory catalogs;
   private final Settings settings;
   private final TransactionLimits limits;
-  private final Conflicts conflicts;
   private final InstantSource clock;
-  private final Executor workers;
-  private final Claims claims = new Claims();
+  private final TransactionWaits waits;
 
   /** In the order of their beginning, so that a simulated run repeats; iterated as a copy. */
   private final Set<Transaction> open = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -75,9 +72,12 @@ public final class Transactions {
     this.settings = environment.transactions();
     this.memory = environment.accounts().transactions();
     this.limits = new TransactionLimits(settings, journal, memory.limit());
-    this.conflicts = new Conflicts(store);
     this.clock = environment.clock();
-    this.workers = environment.planners();
+    this.waits = new TransactionWaits(this, lane, store, environment);
+  }
+
+  TransactionWaits waits() {
+    return waits;
   }
 
   /**
@@ -206,8 +206,7 @@ public final class Transactions {
   private void end(Transaction transaction, TransactionEnd how, boolean byCommit) {
     if (transaction.end(how, byCommit)) {
       open.remove(transaction);
-
-      lane.runBetweenWrites(() -> release(transaction));
+      lane.runBetweenWrites(() -> waits.release(transaction));
     }
   }
 
@@ -223,29 +222,9 @@ public final class Transactions {
     }
   }
 
-  /** Ends those that have been open too long and that others wait for; lane only. */
-  private void endOverdue() {
-    claims.dropEndedWork();
-    claims.awaited().forEach(this::endIfOverdue);
-  }
-
-  private void endIfOverdue(Transaction holder) {
-    if (clock.millis() >= holder.endMillis()) {
-      end(holder, TransactionEnd.LIFETIME);
-    }
-  }
-
-  /** Ends waiting work whose request has been killed, and transactions that others wait for. */
-  void checkWaiting() {
-    if (!claims.parked().isEmpty()) {
-      claims.parked().forEach(LaneItem::endIfStopped);
-      lane.runBetweenWrites(this::endOverdue);
-    }
-  }
-
   /** How many writes wait for a transaction. */
   public int waiting() {
-    return claims.parked().size();
+    return waits.count();
   }
 
   public TransactionRules rules() {
@@ -330,113 +309,8 @@ public final class Transactions {
       if (!transaction.isOpen()) {
         return false;
       }
-
       transaction.add(plan);
-
       return true;
     }
-  }
-
-  // ---- lane only ----
-
-  /** Claims what a statement writes, or makes it wait. */
-  void run(TransactionStatement<?> statement) {
-    Transaction transaction = statement.transaction();
-    if (!statement.take()) {
-      return;
-    }
-    if (lane.isClosed()) {
-      statement.fail(Refusals.shuttingDown());
-      return;
-    }
-    if (!transaction.isOpen()) {
-      statement.fail(
-          transaction.gate() == lane.gate() ? transaction.ended() : WriteGate.replacedError());
-      return;
-    }
-    if (!statement.prepare(workers) || meetsOthers(statement)) {
-      return;
-    }
-    if (hasChanged(statement.plan(), statement.comparedAt())) {
-      workers.execute(statement::compareAgain);
-    } else {
-      claims.add(statement.plan(), transaction);
-      if (statement.plan().isSmall()) {
-        statement.finish();
-      } else {
-        workers.execute(statement::finish);
-      }
-    }
-  }
-
-  /** Makes a statement wait, or fails it, if another transaction or a turn has its documents. */
-  private boolean meetsOthers(TransactionStatement<?> statement) {
-    Transaction holder = holder(statement.plan(), statement.transaction());
-    Turn turn = holder == null ? lane.turns().inTheWayOf(statement, statement.plan()) : null;
-    if (holder == null && turn == null) {
-      return false;
-    }
-    if (!statement.mayWait()) {
-      statement.fail(TransactionStatement.conflict());
-      return true;
-    }
-    if (holder != null) {
-      claims.await(holder, statement);
-    } else {
-      lane.turns().await(turn, statement);
-    }
-    statement.park();
-    return true;
-  }
-
-  /** Has a worker plan a statement again while others keep off its documents; see {@link Turn}. */
-  void planInTurn(TransactionStatement<?> statement, boolean wide, Runnable planning) {
-    if (!meetsOthers(statement)) {
-      lane.turns().begin(new Turn(statement, statement.plan(), wide), planning);
-    }
-  }
-
-  /**
-   * The transaction for which a plan has to wait, or null. One that has been open too long is ended
-   * instead.
-   */
-  private Transaction holder(WritePlan plan, Transaction asking) {
-    Transaction holder = claims.holder(plan, asking);
-    while (holder != null) {
-      endIfOverdue(holder);
-      if (holder.isHolding()) {
-        return holder;
-      }
-      release(holder);
-      holder = claims.holder(plan, asking);
-    }
-    return null;
-  }
-
-  private boolean hasChanged(WritePlan plan, long since) {
-    if (store.published().timestamp() == since) {
-      return false;
-    }
-    for (WritePlan.Step step : plan.steps()) {
-      if (step instanceof WritePlan.DocumentStep document
-          && conflicts.changed(document.write(), since)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Another transaction that has written what a job writes, or null. */
-  Transaction holderFor(WriteJob<?> job) {
-    return settings.rules().othersWait() ? holder(job.planned.writes(), job.transaction) : null;
-  }
-
-  /** Submits a job again when that transaction has ended. */
-  void await(Transaction holder, WriteJob<?> job) {
-    claims.await(holder, job);
-  }
-
-  private void release(Transaction ended) {
-    claims.release(ended).forEach(lane::enqueue);
   }
 }

@@ -29,7 +29,7 @@ final class WriteProcessor {
   private final PlanCommitter commits;
   private final Admission admission;
   private final Conflicts conflicts;
-  private final Transactions transactions;
+  private final TransactionWaits transactionWaits;
   private final Turns turns;
   private final WaitingWrites waiting;
   private final Executor planners;
@@ -42,7 +42,7 @@ final class WriteProcessor {
       Admission admission,
       Executor planners) {
     this.lane = lane;
-    this.transactions = lane.transactions();
+    this.transactionWaits = lane.transactions().waits();
     this.turns = lane.turns();
     this.waiting = lane.waiting();
     this.store = store;
@@ -96,7 +96,7 @@ final class WriteProcessor {
 
   /** Makes a job wait if a transaction has written what it writes. */
   private boolean meetsTransaction(WriteJob<?> job) {
-    Transaction holder = transactions.holderFor(job);
+    Transaction holder = transactionWaits.holderFor(job);
     if (holder == null) {
       return false;
     }
@@ -105,7 +105,7 @@ final class WriteProcessor {
       job.failed(TransactionStatement.conflict());
       return true;
     }
-    transactions.await(holder, job);
+    transactionWaits.await(holder, job);
     job.task.blocked();
     job.outdated = true;
     job.returnClaim();
