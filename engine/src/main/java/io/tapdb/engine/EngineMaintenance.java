@@ -60,12 +60,12 @@ public final class EngineMaintenance {
    * the background.
    */
   public void makeRoom() throws IOException {
-    if (replicated.store().hasRoom()) {
+    if (replicated.store().room().forWrite()) {
       return;
     }
     ports.spillStore().useReserve(true);
     try {
-      while (!replicated.store().hasRoom() && maintain(ports.clock().millis())) {
+      while (!replicated.store().room().forWrite() && maintain(ports.clock().millis())) {
         // each iteration frees a layer
       }
     } finally {
@@ -117,7 +117,7 @@ public final class EngineMaintenance {
 
   /** Whether the stable store is so full that only deletes are accepted. */
   public boolean isShortOfRoom() {
-    return !replicated.store().stableStoreHasRoom();
+    return !replicated.store().room().inStableStore();
   }
 
   /** Sets whether the disk is full: writes are then refused rather than kept waiting. */

@@ -198,7 +198,7 @@ public final class StoreMaintenance {
       }
       // history keeps deleted data on disk, so it is dropped when the stable store has no room
       dropped =
-          store.stableStoreHasRoom()
+          store.room().inStableStore()
               ? history.trim(nowMillis, store.unflushedBytes())
               : history.clear();
     }

@@ -21,8 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * during I/O only by {@link #clear} and {@link #dropBefore}.
  */
 public final class VersionStore implements AutoCloseable {
-  private static final long MIN_MEMTABLE_BYTES = 256 << 10;
-
   /** Compared as unsigned, later than every other timestamp. */
   private static final long UNPUBLISHED = -1L;
 
@@ -32,6 +30,7 @@ public final class VersionStore implements AutoCloseable {
   private final KeyPages keyPages;
   private final ReadAhead readAhead = new ReadAhead();
   private final StoreSettings settings;
+  private final StoreRoom room;
   private final History history;
   private final Counters counters = new Counters();
   private final AgeMarks ages = new AgeMarks(this, counters);
@@ -58,6 +57,7 @@ public final class VersionStore implements AutoCloseable {
     this.cache = cache;
     this.keyPages = new KeyPages(cache);
     this.settings = settings;
+    this.room = new StoreRoom(settings, base, this::unflushedBytes);
     this.history = new History(settings);
     OpTime flushed = base.flushed();
     this.published = flushed;
@@ -95,6 +95,10 @@ public final class VersionStore implements AutoCloseable {
 
   public AgeMarks ages() {
     return ages;
+  }
+
+  public StoreRoom room() {
+    return room;
   }
 
   public StoreMaintenance maintenance() {
@@ -234,39 +238,6 @@ public final class VersionStore implements AutoCloseable {
 
   // ---- the commit lane ----
 
-  /** Whether memory allows another write; if not, maintenance has to catch up first. */
-  public boolean hasRoom() {
-    return unflushedBytes() < settings.maxUnflushedBytes();
-  }
-
-  /**
-   * Like {@link #hasRoom}, for a write that leaves the last two memtables to smaller ones. While it
-   * is false, something is due to be flushed or spilled.
-   */
-  public boolean hasRoomForLarge() {
-    long due = settings.spillBytes() + settings.memtableBytes();
-    return unflushedBytes()
-        < Math.max(due, settings.maxUnflushedBytes() - 2 * settings.memtableBytes());
-  }
-
-  /**
-   * Like {@link #hasRoom}, while a full disk prevents flushing and spilling. Everything must fit
-   * into memory again after a restart, which may seal memtables at other entries, so room for one
-   * memtable is left free.
-   */
-  public boolean hasRoomOnFullDisk() {
-    return unflushedBytes() < settings.maxUnflushedBytes() - settings.memtableBytes();
-  }
-
-  /**
-   * Whether the stable store has room for what is pending and more; if not, only deletes should be
-   * accepted.
-   */
-  public boolean stableStoreHasRoom() {
-    long room = stableStore.roomBytes();
-    return room == Long.MAX_VALUE || room > unflushedBytes();
-  }
-
   synchronized long unflushedBytes() {
     return active.heapBytes() + sealed.heapBytes();
   }
@@ -326,16 +297,9 @@ public final class VersionStore implements AutoCloseable {
     counters.publish();
     published = opTime;
     counters.call();
-    if (active.heapBytes() >= Math.min(settings.memtableBytes(), shareOfRoom())) {
+    if (active.heapBytes() >= room.memtableBytes()) {
       seal();
     }
-  }
-
-  /**
-   * The fuller the stable store, the smaller the memtables: its room is then updated more often.
-   */
-  private long shareOfRoom() {
-    return Math.max(stableStore.roomBytes() / 8, MIN_MEMTABLE_BYTES);
   }
 
   /** Seals the active memtable between two entries, so that it can be flushed; lane only. */

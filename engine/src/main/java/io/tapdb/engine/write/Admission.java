@@ -67,11 +67,11 @@ final class Admission {
 
   /** Whether a large write is treated like any other, rather than set aside until a flush. */
   boolean takesLarge() {
-    return closed || diskFull || store.hasRoomForLarge();
+    return closed || diskFull || store.room().forLargeWrite();
   }
 
   private boolean hasRoom() {
-    return diskFull ? store.hasRoomOnFullDisk() : store.hasRoom();
+    return diskFull ? store.room().onFullDisk() : store.room().forWrite();
   }
 
   /** Whether there is room for a write; one that fails anyway needs none. */
@@ -89,7 +89,7 @@ final class Admission {
     if (!hasRoom()) {
       return diskFull ? Journal.Room.FULL : Journal.Room.LATER;
     }
-    if (!store.stableStoreHasRoom() && !job.planned.writes().onlyRemoves()) {
+    if (!store.room().inStableStore() && !job.planned.writes().onlyRemoves()) {
       return Journal.Room.FULL;
     }
     return journal.roomFor(job.planned.writes().bytes());
@@ -113,7 +113,7 @@ final class Admission {
   /** The error for a write that has only that much room; null if it is enough. */
   TapdbException refusal(WriteJob<?> job, Journal.Room room) {
     return switch (room) {
-      case FULL -> store.stableStoreHasRoom() ? Refusals.diskFull() : Refusals.memoryFull();
+      case FULL -> store.room().inStableStore() ? Refusals.diskFull() : Refusals.memoryFull();
       case NEVER -> Refusals.tooLarge(job.planned.writes().bytes());
       case YES, LATER -> null;
     };

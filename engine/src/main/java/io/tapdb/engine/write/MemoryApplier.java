@@ -153,7 +153,7 @@ public final class MemoryApplier {
         || collection == null
         || Long.compareUnsigned(part.at().timestamp(), passedSince) < 0
         || part.at().isAfter(now)
-        || !store.hasRoom()
+        || !store.room().forWrite()
         || heldUpTo(collection) != asked.after()) {
       return false;
     }

@@ -176,19 +176,19 @@ class VersionStoreBudgetTest {
     for (int entry = 1; entry <= 7; entry++) {
       put(store, entry);
     }
-    assertThat(store.hasRoom()).isTrue();
+    assertThat(store.room().forWrite()).isTrue();
     put(store, 8);
-    assertThat(store.hasRoom()).isFalse();
+    assertThat(store.room().forWrite()).isFalse();
     store.maintenance().advanceStable(at(4));
     assertThat(store.maintenance().maintain(0)).isTrue();
-    assertThat(store.hasRoom()).isTrue();
+    assertThat(store.room().forWrite()).isTrue();
   }
 
   @Test
   void layersThatWereSpilledKeepNobodyWaitingHoweverManyThereAre() throws IOException {
     VersionStore store = store(new StoreSettings(2 * ENTRY, ENTRY, 6 * ENTRY, 0, 0));
     for (int entry = 1; entry <= 400; entry++) {
-      assertThat(store.hasRoom()).as("before entry %s", entry).isTrue();
+      assertThat(store.room().forWrite()).as("before entry %s", entry).isTrue();
       put(store, entry);
       while (store.maintenance().maintain(0)) {
         // nothing is stable, so all of it is spilled
@@ -202,11 +202,11 @@ class VersionStoreBudgetTest {
   void aStoreWithLittleRoomIsFlushedSoonerAndRefusesMoreThanFits() {
     VersionStore store = store(settings(1 << 30, 1 << 30, 0));
     put(store, 1);
-    assertThat(store.stableStoreHasRoom()).isTrue();
+    assertThat(store.room().inStableStore()).isTrue();
     room = ENTRY;
-    assertThat(store.stableStoreHasRoom()).isFalse();
+    assertThat(store.room().inStableStore()).isFalse();
     room = ENTRY + 1;
-    assertThat(store.stableStoreHasRoom()).isTrue();
+    assertThat(store.room().inStableStore()).isTrue();
     // an eighth of the room, but not less than 256 KiB
     for (int entry = 2; entry * ENTRY < 256 << 10; entry++) {
       put(store, entry);

@@ -226,7 +226,7 @@ class VersionStoreTest {
       long onHeap =
           store.statistics().get("sealedLayers") - store.statistics().get("spilledLayers");
       assertThat(onHeap).isLessThanOrEqualTo(2);
-      assertThat(store.hasRoom()).isTrue();
+      assertThat(store.room().forWrite()).isTrue();
     }
     try (Snapshot snapshot = store.open()) {
       assertThat(snapshot.record(RECORDS, 3)).hasSize(100);

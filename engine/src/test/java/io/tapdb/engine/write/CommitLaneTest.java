@@ -295,7 +295,7 @@ class CommitLaneTest {
   @Test
   void fullMemoryMakesWritersWaitAndAFullDiskBelowRefusesThem() {
     LaneScene small = new LaneScene(new StoreSettings(1 << 20, 1 << 20, 1500, 0, 0)).create();
-    assertThat(small.store.hasRoom()).isTrue();
+    assertThat(small.store.room().forWrite()).isTrue();
     End<Integer> fills = small.insert("{_id: 1, s: '" + "x".repeat(1500) + "'}");
     assertThat(fills.failure).isNull();
     End<Integer> waits = small.insert("{_id: 2}");

@@ -151,7 +151,7 @@ public class PointUpdatePlan {
 
   private void commit(WriteContext with) throws IOException {
     lane.submit(new UpdateOne(statement(), with), false, PointUpdatePlan.<UpdateResult>done());
-    if (!store.hasRoom()) {
+    if (!store.room().forWrite()) {
       store.maintenance().advanceStable(store.published());
       while (store.maintenance().maintain(0)) {
         // each round flushes a layer
