@@ -117,7 +117,7 @@ public final class Acknowledgement {
   private static void report(Invocation invocation, WriteConcernError error, Runnable report) {
     invocation.operation().ended(OperationTimes.Part.REPLICATION);
     if (error != null) {
-      invocation.addConcernError(error.toReply(), error.code().code());
+      invocation.pendingReply().addConcernError(error.toReply(), error.code().code());
     }
     report.run();
   }

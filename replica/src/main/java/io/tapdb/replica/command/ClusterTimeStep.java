@@ -29,10 +29,10 @@ public final class ClusterTimeStep implements Step {
       clock.receive(clusterTime, parameters.clockDriftSecs.get());
       // whatever is written here from now on is later
       data.engine().role().advanceClock(clock.known());
-      invocation.includeTimes();
+      invocation.pendingReply().includeTimes();
     } else if (invocation.session() != null
         || (invocation.connection().wantsTimes() && now.getAsLong() != 0)) {
-      invocation.includeTimes();
+      invocation.pendingReply().includeTimes();
     }
     return true;
   }

@@ -86,7 +86,7 @@ public record FailPointStep(FailPoints failPoints, OperationRegistry operations,
           invocation.transactionUse() != null && invocation.transactionUse().fields().isStatement();
       int labelled = code.isNumber() && !isStatement ? (int) Numbers.toLong(code) : 0;
       writeLabels(invocation, labels, labelled, error);
-      invocation.addConcernError(error.build());
+      invocation.pendingReply().addConcernError(error.build());
     }
     Value code = data.get("errorCode");
     if (!code.isNumber()) {
@@ -135,7 +135,7 @@ public record FailPointStep(FailPoints failPoints, OperationRegistry operations,
             .put("code", code)
             .put("codeName", ErrorCode.nameOf(code));
     writeLabels(invocation, labels, code, reply);
-    invocation.replyAsIs(reply);
+    invocation.pendingReply().sendAsIs(reply);
   }
 
   /** Writes the labels that the test gives, or else those that the code implies. */

@@ -22,23 +22,21 @@ import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
-import io.tapdb.replica.slow.UriPasswords;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** One run of one command: the request, and the one reply that ends it. Safe for many threads. */
+/**
+ * One run of one command: the request, and what the steps have found out about it. It ends with its
+ * {@link PendingReply}. Safe for many threads.
+ */
 public final class Invocation {
-  /** Expected bytes of the last fields of a reply: {@code ok} and the times. */
-  private static final int END_BYTES = 192;
-
   private static final int FREE_RESULT_BYTES = 16 << 10;
 
   private final RunningOperation operation;
-  private final Consumer end;
+  private final PendingReply pending;
   private volatile ReplySink sink;
   private InternalErrors errors;
   private Command found;
@@ -46,7 +44,6 @@ public final class Invocation {
   private GenericFields fields;
   private Clearance clearance = Clearance.UNRESTRICTED;
   private Supplier<ZoneId> serverZone = () -> ZoneOffset.UTC;
-  private final AtomicBoolean ended = new AtomicBoolean();
 
   /** The operation while it runs on a thread that others need soon; otherwise null. */
   private volatile ShortOperation brief;
@@ -54,13 +51,7 @@ public final class Invocation {
   private volatile boolean memoryOnly;
   private boolean onWorker;
 
-  private volatile boolean wrote;
-  private volatile boolean concernErrorGiven;
-  private volatile boolean includesTimes;
-  private volatile boolean showsCommittedOnly;
   private volatile SessionFields session = SessionFields.NONE;
-  private volatile Doc addition = Doc.EMPTY;
-  private volatile Proof proof;
   private volatile TransactionUse transactionUse;
   private volatile ValidationRequest validation;
 
@@ -81,16 +72,6 @@ public final class Invocation {
     void ended(Invocation invocation, Doc reply, TapdbException failure);
   }
 
-  /** A condition that has to hold before a read may reply. */
-  public interface Proof {
-    /**
-     * Starts the check.
-     *
-     * @param shown called once, with null or the reason why the condition does not hold
-     */
-    void verify(java.util.function.Consumer<TapdbException> shown);
-  }
-
   /**
    * A run for that operation.
    *
@@ -99,7 +80,7 @@ public final class Invocation {
   Invocation(RunningOperation operation, ReplySink sink, Consumer end) {
     this.operation = operation;
     this.sink = sink;
-    this.end = end;
+    this.pending = new PendingReply(this, end);
   }
 
   /** A run whose reply is dropped. */
@@ -295,7 +276,7 @@ public final class Invocation {
 
   /** Records that the request may have changed data. */
   public void noteWritten() {
-    wrote = true;
+    pending.noteWritten();
   }
 
   /** Whether the command runs on a thread that must not block, with data in memory only. */
@@ -327,86 +308,30 @@ public final class Invocation {
     return limited == null ? operation : limited;
   }
 
-  /** Sets a condition for a successful reply. */
-  void proof(Proof needed) {
-    proof = needed;
+  /** What the steps add to its reply, or demand before it is sent. */
+  PendingReply pendingReply() {
+    return pending;
   }
 
   /** Adds fields to a successful reply. */
   public void addToReply(Doc fields) {
-    Doc before = addition;
-    addition = before.isEmpty() ? fields : new DocWriter().copyAll(before).copyAll(fields).build();
-  }
-
-  /** Adds the error of the write concern with the labels that its code implies. */
-  void addConcernError(Doc field, int code) {
-    DocWriter fields = new DocWriter(field.length() + 64).copyAll(field);
-    ErrorLabels.write(this, code, true, fields);
-    addConcernError(fields.build());
-  }
-
-  /**
-   * Adds the error of the write concern to the reply, which does not make it a failure. Only the
-   * first one counts.
-   *
-   * @param fields the error and its labels
-   */
-  void addConcernError(Doc fields) {
-    if (!concernErrorGiven) {
-      concernErrorGiven = true;
-      addToReply(fields);
-    }
-  }
-
-  /** Ends the run with a reply that has all fields already, also {@code ok}. */
-  void replyAsIs(DocWriter reply) {
-    if (ended.compareAndSet(false, true)) {
-      end.complete(this, reply);
-      end.ended(this, reply.build(), null);
-    }
-  }
-
-  /** Includes the cluster time and the operation time in the reply. */
-  void includeTimes() {
-    includesTimes = true;
-  }
-
-  boolean includesTimes() {
-    return includesTimes;
+    pending.add(fields);
   }
 
   /** Records that the reply depends on majority-committed data only, whatever its read concern. */
   public void showsCommittedOnly() {
-    showsCommittedOnly = true;
-  }
-
-  boolean isCommittedOnly() {
-    return showsCommittedOnly;
+    pending.showsCommittedOnly();
   }
 
   /** Ends the run successfully, with these fields and {@code ok: 1}. */
   public void reply(DocWriter fields) {
-    if (!ended.compareAndSet(false, true)) {
-      return;
-    }
-    ShortOperation limited = brief;
-    if (limited != null) {
-      // a cursor that stays open may still use this operation
-      limited.removeLimit();
-    }
-    Proof needed = proof;
-    if (needed == null) {
-      send(fields);
-    } else {
-      holdUntilReply(fields.size());
-      needed.verify(
-          why -> {
-            if (why == null) {
-              send(fields);
-            } else {
-              sendFailure(why);
-            }
-          });
+    if (pending.claim()) {
+      ShortOperation limited = brief;
+      if (limited != null) {
+        // a cursor that stays open may still use this operation
+        limited.removeLimit();
+      }
+      pending.succeed(fields);
     }
   }
 
@@ -417,12 +342,6 @@ public final class Invocation {
     }
   }
 
-  private void send(DocWriter fields) {
-    fields.ensureCapacity(END_BYTES + addition.length()).put("ok", 1.0).copyAll(addition);
-    end.complete(this, fields);
-    end.ended(this, fields.build(), null);
-  }
-
   /** Ends the run with nothing but {@code ok: 1}. */
   public void replyOk() {
     reply(new DocWriter(16));
@@ -430,24 +349,10 @@ public final class Invocation {
 
   /** Ends the run with an error. */
   public void fail(TapdbException failure) {
-    if (ended.compareAndSet(false, true)) {
+    if (pending.claim()) {
       TapdbException why = ErrorLabels.resumable(operation, failure);
-      sendFailure(found == null ? why : found.labelled(this, why));
+      pending.fail(found == null ? why : found.labelled(this, why));
     }
-  }
-
-  private void sendFailure(TapdbException failure) {
-    DocWriter reply =
-        new DocWriter()
-            .put("ok", 0.0)
-            .put("errmsg", UriPasswords.mask(failure.getMessage()))
-            .put("code", failure.code().code())
-            .put("codeName", failure.code().codeName())
-            .copyAll(failure.details())
-            .put("writeConcernError", addition.get("writeConcernError"));
-    ErrorLabels.write(this, failure.code().code(), wrote, reply);
-    end.complete(this, reply);
-    end.ended(this, reply.build(), failure);
   }
 
   /** Ends the run with an error, which is a bug unless it is a {@link TapdbException}. */

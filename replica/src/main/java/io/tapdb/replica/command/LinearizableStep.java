@@ -13,8 +13,9 @@ public record LinearizableStep(Concerns concerns, NodeData data, Membership memb
   public boolean pass(Invocation invocation, Steps.Rest rest) {
     if (invocation.fields().hasReadConcern()
         && concerns.reads().level(invocation.command()).equals(ReadConcernFields.LINEARIZABLE)) {
-      invocation.proof(
-          new LinearizableRead(concerns, data, member, invocation.operation())::verify);
+      invocation
+          .pendingReply()
+          .proof(new LinearizableRead(concerns, data, member, invocation.operation())::verify);
     }
     return true;
   }

@@ -16,7 +16,7 @@ public record ReplyTimes(
     ClusterClock clock, NodeData data, Membership member, ReadConcern readConcern) {
   /** Adds the times to a reply. */
   void write(Invocation invocation, DocWriter reply) {
-    if (invocation.includesTimes()) {
+    if (invocation.pendingReply().includesTimes()) {
       clock.write(reply, operationTime(invocation));
     }
   }
@@ -25,7 +25,7 @@ public record ReplyTimes(
   private long operationTime(Invocation invocation) {
     Doc command = invocation.command();
     boolean settled =
-        invocation.isCommittedOnly()
+        invocation.pendingReply().isCommittedOnly()
             || (command.has("readConcern") && readConcern.isSettled(command));
     return settled
         ? member.progress().committed().opTime().timestamp()
