@@ -4,7 +4,7 @@
 # To be sourced, after flags.sh: divides --memoryMB among the parts of a node. The JVM needs the sizes of heap and
 # direct memory before it starts, so the launcher looks for the option; the node checks that it found the right value.
 
-readonly least_memory=768
+readonly min_memory=768
 
 # Sets wanted_memory to the value of --memoryMB among these arguments or else in the configuration file that they
 # name, or to nothing.
@@ -77,9 +77,9 @@ with_wanted_memory() {
   if [[ -n ${BASH_REMATCH[2]} ]]; then
     # the same percentage has to serve on any machine
     total=$((memory * total / 100))
-    ((total < least_memory)) && total=$least_memory
+    ((total < min_memory)) && total=$min_memory
   fi
-  ((total >= least_memory)) || return 1
+  ((total >= min_memory)) || return 1
   divide_memory "$total"
   # the accounts keep direct memory within its part; the JVM's limit ends the node, so it leaves room for a peak
   flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=$((2 * direct))m")

@@ -297,7 +297,7 @@ run_command() {
       class_path "$current"
       node_flags
       with_wanted_memory "$@" || {
-        say "--memoryMB must be at least $least_memory; see tapdb start --help"
+        say "--memoryMB must be at least $min_memory; see tapdb start --help"
         exit 2
       }
       with_small_young_generation

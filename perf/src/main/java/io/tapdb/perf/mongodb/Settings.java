@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 
 /** The options that say how much data there is, and how long and how often rows are measured. */
 final class Settings {
-  private static final int MOST_ROUNDS = 3;
+  private static final int MAX_ROUNDS = 3;
 
   @Option(
       names = "--scale",
@@ -63,7 +63,7 @@ final class Settings {
 
   /** For work that takes as long as it takes. */
   Pace tasks() {
-    return new Pace(0, seconds, Math.min(pairs, MOST_ROUNDS));
+    return new Pace(0, seconds, Math.min(pairs, MAX_ROUNDS));
   }
 
   Pace young() {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class DistanceBenchmark implements Callable<Integer> {
   private static final String NEAR = "0";
-  private static final double MOST_TRIPS = 1.2;
-  private static final double LEAST_SHARE = 0.8;
+  private static final double MAX_TRIPS = 1.2;
+  private static final double MIN_SHARE = 0.8;
   private static final int IN_FLIGHT = 16;
 
   @Option(names = "--trips", split = ",", description = "round trips in ms (default: 2,40)")
@@ -62,7 +62,7 @@ public final class DistanceBenchmark implements Callable<Integer> {
       set.initiate();
       writes(new InsertLoad(set.client(), TapWriteConcern.MAJORITY, "inserts"));
       set.catchUp(documents);
-      rates("catching up", OptionalDouble.of(LEAST_SHARE), () -> set.catchUp(documents));
+      rates("catching up", OptionalDouble.of(MIN_SHARE), () -> set.catchUp(documents));
       set.load(5 * documents);
       rates("initial sync", OptionalDouble.empty(), set::initialSync);
     }
@@ -106,7 +106,7 @@ public final class DistanceBenchmark implements Callable<Integer> {
       double waited = (turns.median(String.valueOf(trip)) - turns.median(NEAR)) / trip;
       String name = show(work, trip, turns, "ms");
       report.add(new Document("name", name).append("roundTrips", waited));
-      report.targets().atMost(name, MOST_TRIPS, waited, " round trips more");
+      report.targets().atMost(name, MAX_TRIPS, waited, " round trips more");
     }
   }
 

@@ -52,7 +52,7 @@ public final class SerialBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     report = options.report("serial");
-    if (Runtime.version().feature() < CpuSamples.LEAST_JAVA) {
+    if (Runtime.version().feature() < CpuSamples.MIN_JAVA) {
       report.targets().inconclusive("samples of CPU time", "JDK 25", "" + Runtime.version());
       return report.conclude();
     }
