@@ -224,6 +224,9 @@ public final class LocalCluster {
       order.remove(arbiter);
       order.add(arbiter);
     }
+    if (!layout.auth()) {
+      primary.ifPresent(LocalMember::expectNoSuccessor);
+    }
     for (LocalMember member : order) {
       stop(member);
     }

@@ -214,6 +214,18 @@ public final class LocalMember {
     return says("isWritablePrimary");
   }
 
+  /**
+   * Lets it end on SIGTERM without waiting for a secondary that can take over, if no login is
+   * needed for that.
+   */
+  void expectNoSuccessor() {
+    try {
+      ask(new Document("setParameter", 1).append("shutdownTimeoutMillisForSignaledShutdown", 0));
+    } catch (TapCommandException refused) {
+      // it then waits for that timeout, or until it has lost its majority
+    }
+  }
+
   /** Whether a flag is set in its reply to {@code hello}. */
   private boolean says(String flag) {
     try {
