@@ -58,11 +58,22 @@ public final class Main implements Runnable {
   public static void main(String[] arguments) {
     // libraries log lost connections here, which the tools report themselves
     ROOT_LOGGER.setLevel(Level.OFF);
-    System.exit(commandLine().execute(Secrets.restore(arguments, System::getenv)));
+    CommandLine line = commandLine(arguments.length == 0 ? "" : arguments[0]);
+    System.exit(line.execute(Secrets.restore(arguments, System::getenv)));
   }
 
-  static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true);
+  /** Has only the tool of that name, if there is one: reading the options of all delays a start. */
+  private static CommandLine with(String name) {
+    for (Class<?> tool : Main.class.getAnnotation(Command.class).subcommands()) {
+      if (tool.getAnnotation(Command.class).name().equals(name)) {
+        return new CommandLine(CommandSpec.create().name("tapdb")).addSubcommand(tool);
+      }
+    }
+    return new CommandLine(new Main());
+  }
+
+  static CommandLine commandLine(String firstArgument) {
+    CommandLine line = with(firstArgument).setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionStrategy(
         parsed -> {
           refuseEmptyFlags(parsed.asCommandLineList().getLast(), parsed.expandedArgs());

@@ -12,7 +12,7 @@ class EmptyFlagsTest {
   @ParameterizedTest
   @ValueSource(strings = {"cluster start --auth= --members 0", "shell --tls=", "stat --ssl="})
   void anEmptyValueIsRefused(String arguments) {
-    CommandLine line = Main.commandLine();
+    CommandLine line = Main.commandLine(arguments.split(" ")[0]);
     CommandLine.ParseResult parsed = line.parseArgs(arguments.split(" "));
 
     assertThatThrownBy(() -> line.getExecutionStrategy().execute(parsed))

@@ -35,7 +35,7 @@ public record ToolRun(int code, String out, String err) {
     System.setOut(new PrintStream(toOut, true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(toErr, true, StandardCharsets.UTF_8));
     try {
-      int code = Main.commandLine().execute(arguments);
+      int code = Main.commandLine(arguments.length == 0 ? "" : arguments[0]).execute(arguments);
       return new ToolRun(
           code,
           toOut.toString(StandardCharsets.UTF_8).strip(),
