@@ -70,6 +70,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- the same on every machine, and with short tests last, so that two JVMs end together -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <tapdb.build>${dist.dir}</tapdb.build>
             <tapdb.run>${maven.build.timestamp}</tapdb.run>

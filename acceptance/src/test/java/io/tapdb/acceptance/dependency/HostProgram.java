@@ -48,9 +48,10 @@ final class HostProgram {
     List<Object> settings = settings();
     Set<Thread> threads = new HashSet<>(Thread.getAllStackTraces().keySet());
     useEveryLibrary();
-    // a library's cleaner is started once, and lives as long as its classes
+    // a library's cleaner is started once, and lives as long as its classes; the JDK keeps the
+    // thread that has waited for a child process for a minute
     Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("Cleaner-"))
+        .filter(thread -> thread.getName().matches("Cleaner-.*|process reaper"))
         .forEach(threads::add);
     int starts = Integer.parseInt(arguments[0]);
     IntStream.range(0, starts / 5).forEach(HostProgram::startAndKill);
@@ -71,6 +72,7 @@ final class HostProgram {
       assertThat(last - halfway).isLessThan(SETTLED_NOISE_KIB);
     }
     Eventually.passes(() -> assertThat(nativeThreads()).isLessThanOrEqualTo(nativeThreads));
+    assertThat(ProcessHandle.current().children()).isEmpty();
     assertThat(settings()).isEqualTo(settings);
     assertThat(Path.of(System.getProperty("java.io.tmpdir"))).isEmptyDirectory();
     // is never closed, and must neither keep the JVM alive nor outlast it

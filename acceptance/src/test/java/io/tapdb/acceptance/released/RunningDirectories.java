@@ -39,6 +39,7 @@ final class RunningDirectories implements AutoCloseable {
       for (Path directory : ports.keySet().stream().sorted().toList()) {
         List<String> all = new ArrayList<>(options);
         all.addAll(List.of("--port", ports.get(directory).toString()));
+        all.addAll(List.of("--setParameter", "shutdownTimeoutMillisForSignaledShutdown=0"));
         starts.add(threads.submit(() -> NodeOnDirectory.process(directory, all)));
       }
     }
@@ -137,7 +138,7 @@ final class RunningDirectories implements AutoCloseable {
     nodes.forEach(ChildProcess::kill);
   }
 
-  /** Stops the primary last, so that it does not wait for a successor. */
+  /** Stops the primary last, which avoids an election. */
   @Override
   public void close() {
     List<ChildProcess> inOrder = new ArrayList<>(nodes);
