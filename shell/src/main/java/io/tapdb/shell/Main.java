@@ -29,10 +29,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * Entry point of all tools: {@code tapdb shell}, {@code import}, {@code export}, {@code demo},
- * {@code cluster}, {@code stat}, {@code top}, {@code report}.
- */
+/** Entry point of the shell and of the tools that need only a connection. */
 @Command(
     name = "tapdb",
     mixinStandardHelpOptions = true,

@@ -11,10 +11,13 @@
  * <p>To add a tool:
  *
  * <ol>
- *   <li>Write a picocli command in a package of its own; {@code ResetCommand} is a short example.
+ *   <li>Write a picocli command in a package of its own; {@code UserCommand} with {@code
+ *       ResetCommand} is a short example. One that connects to a node mixes in {@code Remote}.
  *   <li>List it among the subcommands of {@code Main}.
  *   <li>Add its name to {@code list_commands} and {@code run_command} in the launcher, {@code
  *       dist/src/main/jvm/run.sh}.
+ *   <li>If it takes a password, also name it in {@code Main.connects}, and call {@code
+ *       hide_passwords} in the launcher, as {@code become_backup_tool} does.
  *   <li>Describe it in {@code docs/shell.md}, and let {@code EveryCommandTest} run it from a
  *       package.
  * </ol>

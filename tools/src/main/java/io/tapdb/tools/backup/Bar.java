@@ -5,7 +5,10 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/** Speed and progress: a bar that is redrawn on a terminal, and otherwise a line every second. */
+/**
+ * Speed and progress: a bar that is redrawn on a terminal, and otherwise a line every second.
+ * Scripts read these lines, so they do not take the form of the bar of import and export.
+ */
 public final class Bar implements AutoCloseable {
   private static final int WIDTH = 58;
   private static final long REDRAW_NANOS = 100_000_000;

@@ -235,6 +235,7 @@ final class TextReport {
             + ")";
   }
 
+  /** Scripts read these units and decimals, which differ from those of the other tools. */
   static String size(long bytes) {
     if (bytes < 1 << 10) {
       return bytes + " B";
