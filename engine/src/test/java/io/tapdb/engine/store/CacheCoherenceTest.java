@@ -4,6 +4,7 @@ package io.tapdb.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.Eventually;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,9 +89,7 @@ class CacheCoherenceTest {
         new RecordCache.Cached(new byte[] {1}, 0),
         () -> {
           flush.start();
-          while (flush.getState() == Thread.State.RUNNABLE) {
-            Thread.onSpinWait();
-          }
+          Eventually.until(() -> flush.getState() != Thread.State.RUNNABLE);
           return true;
         });
     flush.join();

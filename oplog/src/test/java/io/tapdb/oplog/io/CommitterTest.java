@@ -7,6 +7,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
@@ -53,9 +54,7 @@ class CommitterTest {
       oplog.append(OpTime.of(1, 1, 1), new byte[10]);
       committer.wake();
       // the committer is still reporting the first entry while the others are appended
-      while (oplog.durable().equals(OpTime.NULL)) {
-        Thread.onSpinWait();
-      }
+      Eventually.until(() -> !oplog.durable().equals(OpTime.NULL));
       for (int i = 2; i <= 100; i++) {
         oplog.append(OpTime.of(i, 1, 1), new byte[10]);
       }

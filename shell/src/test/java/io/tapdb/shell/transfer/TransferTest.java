@@ -9,6 +9,7 @@ import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapException;
 import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
+import io.tapdb.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -412,9 +413,7 @@ class TransferTest {
                       () -> {
                         int number = count.incrementAndGet();
                         if (number == 1001) {
-                          while (importer.imported() < 1000) {
-                            Thread.onSpinWait();
-                          }
+                          Eventually.until(() -> importer.imported() >= 1000);
                           close(other);
                         }
                         BsonDocument document = new BsonDocument("n", new BsonInt32(number));
