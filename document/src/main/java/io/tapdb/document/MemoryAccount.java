@@ -95,11 +95,11 @@ public final class MemoryAccount {
     return bytes <= limit - limit / 3 - used() && (parent == null || parent.hasToSpare(bytes));
   }
 
-  private boolean tryAddHere(long bytes, long most) {
+  private boolean tryAddHere(long bytes, long max) {
     long before;
     do {
       before = used.get();
-      if (bytes > most - before) {
+      if (bytes > max - before) {
         return false;
       }
     } while (!used.compareAndSet(before, before + bytes));

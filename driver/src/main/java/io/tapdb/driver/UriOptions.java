@@ -191,7 +191,7 @@ final class UriOptions {
   }
 
   int number(String name) {
-    int least = NUMBERS.get(name)[0];
+    int min = NUMBERS.get(name)[0];
     String text = values.get(name);
     if (text == null) {
       return NUMBERS.get(name)[1];
@@ -202,8 +202,8 @@ final class UriOptions {
     } catch (NumberFormatException e) {
       // below every minimum
     }
-    if (number < least || number > MAX_NUMBER) {
-      throw bad(name, "a number from " + least + " to " + MAX_NUMBER);
+    if (number < min || number > MAX_NUMBER) {
+      throw bad(name, "a number from " + min + " to " + MAX_NUMBER);
     }
     return (int) number;
   }
@@ -327,9 +327,9 @@ final class UriOptions {
       return -1;
     }
     int heartbeatSeconds = (number("heartbeatFrequencyMS") + 999) / 1000;
-    int least = Math.max(90, heartbeatSeconds + IDLE_WRITE_SECONDS);
-    if (seconds < least) {
-      throw bad("maxStalenessSeconds", "-1 or a number of at least " + least);
+    int min = Math.max(90, heartbeatSeconds + IDLE_WRITE_SECONDS);
+    if (seconds < min) {
+      throw bad("maxStalenessSeconds", "-1 or a number of at least " + min);
     }
     return seconds;
   }

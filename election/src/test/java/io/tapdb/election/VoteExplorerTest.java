@@ -27,12 +27,12 @@ class VoteExplorerTest {
   private static final int MAX_AT_LENGTH = 600_000;
 
   /** Explores up to so many states; returns whether these were all. */
-  private static boolean explore(ModelState start, Rules rules, Limits limits, int most) {
+  private static boolean explore(ModelState start, Rules rules, Limits limits, int max) {
     Set<ModelState> seen = new HashSet<>();
     Queue<ModelState> open = new ArrayDeque<>();
     open.add(start);
     seen.add(start);
-    while (!open.isEmpty() && seen.size() < most) {
+    while (!open.isEmpty() && seen.size() < max) {
       for (ModelState next : open.remove().successors(rules, limits)) {
         if (seen.add(next)) {
           open.add(next);

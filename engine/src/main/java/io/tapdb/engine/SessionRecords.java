@@ -32,9 +32,9 @@ public final class SessionRecords {
    *
    * @param inUse sessions to leave out
    */
-  public List<SessionId> idleSince(long second, int most, Predicate<SessionId> inUse) {
+  public List<SessionId> idleSince(long second, int max, Predicate<SessionId> inUse) {
     try (ReadView view = replicated.readView()) {
-      return SessionTable.idleSince(view.snapshot(), second, most, inUse);
+      return SessionTable.idleSince(view.snapshot(), second, max, inUse);
     }
   }
 

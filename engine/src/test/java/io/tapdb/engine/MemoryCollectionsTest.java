@@ -259,11 +259,11 @@ class MemoryCollectionsTest {
   }
 
   /** The first few documents of a part. */
-  private static MemoryPart cut(MemoryPart part, int most) {
-    if (part.documents().size() <= most) {
+  private static MemoryPart cut(MemoryPart part, int max) {
+    if (part.documents().size() <= max) {
       return part;
     }
-    long upTo = List.copyOf(part.documents().keySet()).get(most - 1);
+    long upTo = List.copyOf(part.documents().keySet()).get(max - 1);
     return new MemoryPart(part.at(), upTo, part.documents().headMap(upTo, true));
   }
 

@@ -28,8 +28,8 @@ public final class FlowController {
     FlowRule rule = parameters.strategy() == Strategy.CLASSIC ? CLASSIC : SMOOTH;
     FlowRule.Pace pace = new FlowRule.Pace(parameters, ticketsPerOp.getAsDouble());
     Finding finding = rule.nextLimit(state, reading, samples, pace);
-    double least = Math.min(parameters.tickets().minPerSecond(), FlowState.UNLIMITED);
-    double limit = Math.clamp(finding.limit(), least, FlowState.UNLIMITED);
+    double min = Math.min(parameters.tickets().minPerSecond(), FlowState.UNLIMITED);
+    double limit = Math.clamp(finding.limit(), min, FlowState.UNLIMITED);
     Tally tally = tally(state, finding.sustainer(), finding.lagged(), reading, parameters);
     return new FlowState(limit, finding.sustainer(), tally, reading.atMillis());
   }

@@ -28,7 +28,7 @@ public final class FlowParameterNames {
     values.put("flowControlTicketMultiplierConstant", parameters.tickets().multiplier());
     values.put("flowControlDecayConstant", parameters.braking().decay());
     values.put("flowControlFudgeFactor", parameters.braking().fudge());
-    values.put("flowControlMaxSamples", parameters.sampling().most());
+    values.put("flowControlMaxSamples", parameters.sampling().max());
     values.put("flowControlSamplePeriod", parameters.sampling().period());
     return values;
   }
@@ -63,7 +63,7 @@ public final class FlowParameterNames {
           old.with(new Braking(number(name, value), braking.fudge()));
       case "flowControlFudgeFactor" -> old.with(new Braking(braking.decay(), number(name, value)));
       case "flowControlMaxSamples" -> old.with(new Sampling(whole(name, value), sampling.period()));
-      case "flowControlSamplePeriod" -> old.with(new Sampling(sampling.most(), whole(name, value)));
+      case "flowControlSamplePeriod" -> old.with(new Sampling(sampling.max(), whole(name, value)));
       default ->
           throw new ParameterRefusedException(
               Kind.UNKNOWN_PARAMETER, "'" + name + "' is no parameter of flow control");

@@ -83,12 +83,12 @@ public record FlowParameters(
   /**
    * How the pace of writes is sampled.
    *
-   * @param most number of samples that are kept
+   * @param max number of samples that are kept
    * @param period number of operations between two samples
    */
-  public record Sampling(int most, int period) {
+  public record Sampling(int max, int period) {
     public Sampling {
-      require(most >= 2, "flowControlMaxSamples", "at least 2", most);
+      require(max >= 2, "flowControlMaxSamples", "at least 2", max);
       require(period > 0, "flowControlSamplePeriod", "above 0", period);
     }
   }

@@ -33,7 +33,7 @@ public final class OpSamples {
     }
     sampledAt = ops;
     Sample sample = new Sample(timestamp, ops, ticketsTaken);
-    if (samples.size() < sampling.most()) {
+    if (samples.size() < sampling.max()) {
       samples.add(sample);
     } else {
       samples.set(samples.size() - 1, sample);

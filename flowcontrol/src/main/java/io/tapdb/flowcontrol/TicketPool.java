@@ -19,9 +19,9 @@ public record TicketPool(double tickets, long atNanos) {
     if (elapsed <= 0) {
       return this;
     }
-    double most = Math.max(1, perSecond * BURST_SECONDS);
+    double max = Math.max(1, perSecond * BURST_SECONDS);
     // This also caps tickets that were saved at a higher rate, so that a lower one applies at once.
-    return new TicketPool(Math.min(tickets + perSecond * elapsed / NANOS, most), nowNanos);
+    return new TicketPool(Math.min(tickets + perSecond * elapsed / NANOS, max), nowNanos);
   }
 
   /** The pool with exactly that many tickets, as MongoDB sets it once a second. */

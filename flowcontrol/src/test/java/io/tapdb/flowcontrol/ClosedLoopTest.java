@@ -77,9 +77,9 @@ class ClosedLoopTest {
       pool = classic ? pool : pool.refilled(state.limit(), now * 1_000_000);
     }
 
-    private int write(int most) {
+    private int write(int max) {
       int written = 0;
-      while (written < most && pool.hasTicket()) {
+      while (written < max && pool.hasTicket()) {
         pool = pool.taken();
         takenSinceReading++;
         written++;

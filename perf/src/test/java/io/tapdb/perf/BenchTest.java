@@ -251,8 +251,8 @@ class BenchTest {
     assertThat(run("access", "--trial", "--warm-up=0.2", "--pairs=2", "--seconds=0.3"))
         .extracting(finding -> finding.getString("name"))
         .contains(
-            "point reads with login and rights: by CPU time",
-            "point reads with login, rights and TLS: by rate",
+            "point reads with login and privileges: by CPU time",
+            "point reads with login, privileges and TLS: by rate",
             "writes next to logins: by CPU time");
   }
 

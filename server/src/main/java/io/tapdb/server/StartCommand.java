@@ -327,7 +327,7 @@ final class StartCommand implements Callable<Integer> {
     return given != null ? given : fromFile != null ? fromFile : otherwise;
   }
 
-  private long number(String name, Number given, String fromFile, long otherwise, long most) {
+  private long number(String name, Number given, String fromFile, long otherwise, long max) {
     long number = otherwise;
     try {
       number =
@@ -339,9 +339,9 @@ final class StartCommand implements Callable<Integer> {
     if (number == otherwise) {
       return number;
     }
-    if (number < 0 || number > most) {
+    if (number < 0 || number > max) {
       throw new ParameterException(
-          spec.commandLine(), name + " must be from 0 to " + most + ", not " + number);
+          spec.commandLine(), name + " must be from 0 to " + max + ", not " + number);
     }
     return number;
   }

@@ -55,10 +55,10 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Starts a node with this limit of open files, on a free port, and waits until it serves. */
-  public static ServerProcess withFewFiles(int most, Path dbpath)
+  public static ServerProcess withFewFiles(int max, Path dbpath)
       throws IOException, InterruptedException {
     return start(
-        List.of("sh", "-c", "ulimit -n " + most + " && exec \"$0\" \"$@\""), List.of(), dbpath);
+        List.of("sh", "-c", "ulimit -n " + max + " && exec \"$0\" \"$@\""), List.of(), dbpath);
   }
 
   /** Starts a node with these JVM flags, on a free port, and waits until it serves. */

@@ -40,14 +40,14 @@ public final class Seeds {
   }
 
   /**
-   * After {@link #forEach}: requires that more than {@code least} cases tested what matters, such
-   * as filters that match something. Does nothing if {@code -Dseed} or {@code -Dseeds} chose the
+   * After {@link #forEach}: requires that more than {@code min} cases tested what matters, such as
+   * filters that match something. Does nothing if {@code -Dseed} or {@code -Dseeds} chose the
    * cases.
    */
-  public static void assertCovered(long cases, long least) {
+  public static void assertCovered(long cases, long min) {
     boolean areChosen = Long.getLong("seed") != null || Long.getLong("seeds") != null;
-    if (!areChosen && cases <= least) {
-      throw new AssertionError("only " + cases + " cases, not more than " + least + ", matter");
+    if (!areChosen && cases <= min) {
+      throw new AssertionError("only " + cases + " cases, not more than " + min + ", matter");
     }
   }
 }

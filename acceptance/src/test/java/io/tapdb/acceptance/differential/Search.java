@@ -46,7 +46,7 @@ final class Search {
     String kind = found.kind();
     List<String> examples = examplesByKind.computeIfAbsent(kind, unused -> new ArrayList<>());
     if (examples.size() < EXAMPLES_PER_KIND) {
-      List<BsonDocument> least =
+      List<BsonDocument> min =
           Shrinker.shrink(
               found.script(),
               MAX_SHRINK_ATTEMPTS,
@@ -56,7 +56,7 @@ final class Search {
               + ", with -Dseed="
               + seed
               + "\n"
-              + comparison.differenceAtEnd(least, kind).orElse(found));
+              + comparison.differenceAtEnd(min, kind).orElse(found));
       // the report of a long search comes late
       System.out.println(examples.getLast());
     }

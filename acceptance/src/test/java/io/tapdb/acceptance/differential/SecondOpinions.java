@@ -31,7 +31,7 @@ final class SecondOpinions {
     if (!Requests.onlyReads(replies.command())) {
       return Optional.empty();
     }
-    List<BsonDocument> least =
+    List<BsonDocument> min =
         Shrinker.shrink(
             List.of(replies.command()),
             MAX_PARTS,
@@ -39,7 +39,7 @@ final class SecondOpinions {
               Replies less = endingWith(replies, part.getFirst());
               return !less.agree() && less.kind().equals(replies.kind());
             });
-    Replies cause = endingWith(replies, least.getFirst());
+    Replies cause = endingWith(replies, min.getFirst());
     return Tolerance.covering(cause).or(() -> coveringWhole(cause));
   }
 
@@ -132,13 +132,13 @@ final class SecondOpinions {
   private static boolean sharesError(
       BsonDocument command, BsonDocument error, Player failed, Player other) {
     String message = Answers.message(error);
-    List<BsonDocument> least =
+    List<BsonDocument> min =
         Shrinker.shrink(
             List.of(command),
             MAX_PARTS,
             part -> Answers.message(failed.rehearse(part.getFirst())).equals(message));
-    return !least.contains(command)
-        && Answers.code(other.rehearse(least.getFirst())) == Answers.code(error);
+    return !min.contains(command)
+        && Answers.code(other.rehearse(min.getFirst())) == Answers.code(error);
   }
 
   private void setEngine(String engine) {

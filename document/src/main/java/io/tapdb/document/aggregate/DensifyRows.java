@@ -42,7 +42,7 @@ final class DensifyRows extends TransformedRows {
   private long bytes;
   private int generated;
   private byte[] sortKey;
-  private Value least;
+  private Value min;
   private Value greatest;
 
   /** The input row that is returned next, and its series once the earlier ones are complete. */
@@ -127,14 +127,12 @@ final class DensifyRows extends TransformedRows {
   private Series seriesOf(Doc partition, Value value) {
     range.check(value);
     greatest = value.detached();
-    if (least == null || !range.full()) {
-      least = greatest;
+    if (min == null || !range.full()) {
+      min = greatest;
     }
 
     Series series = open.get(partition);
-    return series == null
-        ? start(partition, range.lower() == null ? least : range.lower())
-        : series;
+    return series == null ? start(partition, range.lower() == null ? min : range.lower()) : series;
   }
 
   private Series start(Doc partition, Value first) {

@@ -58,10 +58,10 @@ final class DateFields {
     numbers.put(key, value);
   }
 
-  private int digits(int most) {
+  private int digits(int max) {
     int value = 0;
     int from = at;
-    while (at < text.length() && at - from < most && Character.digit(text.charAt(at), 10) >= 0) {
+    while (at < text.length() && at - from < max && Character.digit(text.charAt(at), 10) >= 0) {
       value = value * 10 + Character.digit(text.charAt(at++), 10);
     }
     if (at == from) {

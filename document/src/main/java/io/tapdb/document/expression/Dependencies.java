@@ -102,9 +102,9 @@ public final class Dependencies {
   }
 
   private static int sharedLength(String one, String other) {
-    int most = Math.min(one.length(), other.length());
+    int max = Math.min(one.length(), other.length());
     int at = 0;
-    while (at < most && one.charAt(at) == other.charAt(at)) {
+    while (at < max && one.charAt(at) == other.charAt(at)) {
       at++;
     }
     return at;

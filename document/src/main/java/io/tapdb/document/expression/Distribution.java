@@ -29,7 +29,7 @@ public final class Distribution {
   private MergingDigest digest;
   private long count;
   private long negativeInfinities;
-  private double least = Double.POSITIVE_INFINITY;
+  private double min = Double.POSITIVE_INFINITY;
   private double greatest = Double.NEGATIVE_INFINITY;
 
   private Distribution(int limit) {
@@ -98,7 +98,7 @@ public final class Distribution {
   private void addToDigest(double number) {
     if (Double.isFinite(number)) {
       digest.add(number * SCALE);
-      least = Math.min(least, number);
+      min = Math.min(min, number);
       greatest = Math.max(greatest, number);
     } else if (number < 0) {
       negativeInfinities++;
@@ -130,9 +130,9 @@ public final class Distribution {
       return rank < 0 ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
     }
     if (rank == 0 || rank == finite - 1) {
-      return rank == 0 ? least : greatest;
+      return rank == 0 ? min : greatest;
     }
     return Math.clamp(
-        digest.quantile(((double) rank + 0.5) / (double) finite) / SCALE, least, greatest);
+        digest.quantile(((double) rank + 0.5) / (double) finite) / SCALE, min, greatest);
   }
 }

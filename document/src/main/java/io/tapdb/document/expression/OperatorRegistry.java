@@ -78,12 +78,12 @@ final class OperatorRegistry {
   }
 
   /** An operator with optional operands at the end; the function does not receive omitted ones. */
-  void ranged(String name, int least, int most, ValueFunction function) {
+  void ranged(String name, int min, int max, ValueFunction function) {
     special(
         name,
         (argument, parser) -> {
           Expression[] operands = parser.operands(argument);
-          if (operands.length < least || operands.length > most) {
+          if (operands.length < min || operands.length > max) {
             throw new TapdbException(
                 QueryErrorCode.OPERAND_COUNT_OUT_OF_RANGE,
                 String.format(
@@ -91,8 +91,8 @@ final class OperatorRegistry {
                     "Expression %s takes at least %d arguments, and at most %d, but %d were passed"
                         + " in.",
                     name,
-                    least,
-                    most,
+                    min,
+                    max,
                     operands.length));
           }
           return Call.of(function, operands, parser.context());

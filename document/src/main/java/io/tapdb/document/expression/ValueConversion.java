@@ -43,7 +43,7 @@ final class ValueConversion {
     };
   }
 
-  private static Value whole(Value value, byte to, long least, long greatest) {
+  private static Value whole(Value value, byte to, long min, long greatest) {
     long number =
         switch (value.type()) {
           case BsonTypes.BOOLEAN -> value.bool() ? 1 : 0;
@@ -58,7 +58,7 @@ final class ValueConversion {
               truncate(value);
           default -> throw unsupported(value, to);
         };
-    if (number < least || number > greatest) {
+    if (number < min || number > greatest) {
       throw outOfRange(value, to);
     }
     return to == BsonTypes.INT32 ? Value.of((int) number) : Value.of(number);

@@ -265,12 +265,12 @@ public final class Geometry {
   }
 
   private double angleTo(S2Point origin) {
-    double least = Double.POSITIVE_INFINITY;
+    double min = Double.POSITIVE_INFINITY;
     for (S2Point point : points) {
-      least = Math.min(least, origin.angle(point));
+      min = Math.min(min, origin.angle(point));
     }
     if (position != null) {
-      return least;
+      return min;
     }
     if (polygons.stream().anyMatch(polygon -> polygon.contains(origin))) {
       return 0;
@@ -278,10 +278,10 @@ public final class Geometry {
     for (List<S2Point> chain : chains()) {
       for (int i = 1; i < chain.size(); i++) {
         S2Point nearest = S2EdgeUtil.getClosestPoint(origin, chain.get(i - 1), chain.get(i));
-        least = Math.min(least, origin.angle(nearest));
+        min = Math.min(min, origin.angle(nearest));
       }
     }
-    return least;
+    return min;
   }
 
   /** Whether no point of this shape is further from the centre than this angle in radians. */

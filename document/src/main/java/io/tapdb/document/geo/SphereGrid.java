@@ -42,14 +42,14 @@ public final class SphereGrid implements Grid {
     return value.isEmpty();
   }
 
-  private static List<S2CellId> cells(Geometry geometry, int most, WorkMeter meter) {
+  private static List<S2CellId> cells(Geometry geometry, int max, WorkMeter meter) {
     return geometry.position() == null
-        ? cells(new Unbounded(geometry.region(meter)), most)
+        ? cells(new Unbounded(geometry.region(meter)), max)
         : List.of(geometry.leaf());
   }
 
-  private static List<S2CellId> cells(S2Region region, int most) {
-    return S2RegionCoverer.builder().setMaxCells(most).build().getCovering(region).cellIds();
+  private static List<S2CellId> cells(S2Region region, int max) {
+    return S2RegionCoverer.builder().setMaxCells(max).build().getCovering(region).cellIds();
   }
 
   static List<KeySpan> cover(Geometry geometry, WorkMeter meter) {

@@ -30,10 +30,10 @@ public final class SideCall {
   }
 
   static <T> T run(
-      Supplier<T> call, Runnable check, Set<CompletableFuture<?>> abandoned, int mostAbandoned) {
+      Supplier<T> call, Runnable check, Set<CompletableFuture<?>> abandoned, int maxAbandoned) {
     while (true) {
       CompletableFuture<?>[] others = abandoned.toArray(CompletableFuture<?>[]::new);
-      if (others.length < mostAbandoned) {
+      if (others.length < maxAbandoned) {
         break;
       }
       var unused = await(CompletableFuture.anyOf(others).exceptionally(failure -> null), check);

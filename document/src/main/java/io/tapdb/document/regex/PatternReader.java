@@ -83,9 +83,9 @@ final class PatternReader {
   }
 
   /** Reads up to this many digits in the given base; -1 when there are none. */
-  int number(int base, int most) {
+  int number(int base, int max) {
     long number = -1;
-    for (int i = 0; i < most && hasMore() && Character.digit(peek(), base) >= 0; i++) {
+    for (int i = 0; i < max && hasMore() && Character.digit(peek(), base) >= 0; i++) {
       number =
           Math.min(Integer.MAX_VALUE, Math.max(0, number) * base + Character.digit(peek(), base));
       at++;

@@ -12,13 +12,13 @@ import java.util.function.Function;
 /** {@code allOf anyOf oneOf not enum}, which apply to values of all types. */
 final class LogicalKeywords {
   /** Limits on how many of the schemas accept a value. */
-  record Matching(List<Schema> schemas, int least, int most) implements Keyword {
+  record Matching(List<Schema> schemas, int min, int max) implements Keyword {
     @Override
     public boolean accepts(Value value, Variables work) {
       int certain = 0;
       int possible = schemas.size();
-      for (int i = 0; certain <= most && possible >= least; i++) {
-        if (certain >= least && possible <= most) {
+      for (int i = 0; certain <= max && possible >= min; i++) {
+        if (certain >= min && possible <= max) {
           return true;
         }
         if (schemas.get(i).accepts(value, work)) {

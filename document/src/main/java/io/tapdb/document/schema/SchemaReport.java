@@ -196,7 +196,7 @@ public final class SchemaReport {
             .toArray();
     if (keyword.equals("not")) {
       out.put("reason", "child expression matched");
-    } else if (matched.length > matching.most()) {
+    } else if (matched.length > matching.max()) {
       out.put("reason", "more than one subschema matched").openArray("matchingSchemaIndexes");
       IntStream.of(matched).forEach(index -> budget.add(out, Value.of(index)));
       out.close();

@@ -7,7 +7,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Variables;
 
 /** A limit on the code points of a string, the elements of an array or the fields of a document. */
-record SizeLimit(byte type, long least, long most) implements Keyword {
+record SizeLimit(byte type, long min, long max) implements Keyword {
   static void parse(SchemaParser parser) {
     pair(parser, "minLength", "maxLength", BsonTypes.STRING);
     pair(parser, "minItems", "maxItems", BsonTypes.ARRAY);
@@ -32,6 +32,6 @@ record SizeLimit(byte type, long least, long most) implements Keyword {
       return true;
     }
     long size = value.isString() ? value.string().codePoints().count() : value.doc().size();
-    return size >= least && size <= most;
+    return size >= min && size <= max;
   }
 }

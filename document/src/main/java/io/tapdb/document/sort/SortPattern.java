@@ -177,7 +177,7 @@ public final class SortPattern {
   private Value[] smallestOf(Doc document) {
     Smallest smallest = new Smallest();
     tuplesOf(computed == null ? document : computed.apply(document), smallest);
-    return smallest.least;
+    return smallest.min;
   }
 
   /**
@@ -228,17 +228,17 @@ public final class SortPattern {
    * them and is never encoded here, so a long one does not multiply with the elements.
    */
   private final class Smallest implements KeyTuples.Receiver {
-    private Value[] least;
+    private Value[] min;
 
-    /** Of the values of {@link #least}, as far as they were needed. */
+    /** Of the values of {@link #min}, as far as they were needed. */
     private byte[][] keys;
 
     private KeyWriter writer;
 
     @Override
     public void tuple(Value[] values) {
-      if (least == null) {
-        least = values.clone();
+      if (min == null) {
+        min = values.clone();
         return;
       }
       if (keys == null) {
@@ -246,14 +246,14 @@ public final class SortPattern {
         writer = new KeyWriter();
       }
       for (int i = 0; i < values.length; i++) {
-        if (values[i] == least[i]) {
+        if (values[i] == min[i]) {
           continue;
         }
-        keys[i] = keys[i] == null ? key(i, least[i]) : keys[i];
+        keys[i] = keys[i] == null ? key(i, min[i]) : keys[i];
         byte[] key = key(i, values[i]);
         int order = Arrays.compareUnsigned(key, keys[i]);
         if (order < 0) {
-          System.arraycopy(values, 0, least, 0, values.length);
+          System.arraycopy(values, 0, min, 0, values.length);
           keys[i] = key;
           Arrays.fill(keys, i + 1, keys.length, null);
         }

@@ -42,9 +42,9 @@ class StagesTwinTest {
     return array;
   }
 
-  private static List<BsonDocument> documents(RandomGenerator random, int most) {
+  private static List<BsonDocument> documents(RandomGenerator random, int max) {
     List<BsonDocument> documents = new ArrayList<>();
-    for (int id = random.nextInt(most); id > 0; id--) {
+    for (int id = random.nextInt(max); id > 0; id--) {
       BsonDocument document = new BsonDocument("_id", new BsonInt32(id));
       if (random.nextInt(5) > 0) {
         document.put("a", value(random));

@@ -286,14 +286,14 @@ class GeometryTest {
           double direction = random.nextDouble(2 * Math.PI);
           double length = anyAngle(random);
           Position origin = Globe.around(start, 2 * length, random);
-          double least = Double.MAX_VALUE;
+          double min = Double.MAX_VALUE;
           for (int i = 0; i <= 2000; i++) {
             Position step = Globe.from(start, direction, length * i / 2000);
-            least = Math.min(least, Globe.haversine(origin, step));
+            min = Math.min(min, Globe.haversine(origin, step));
           }
           String ends = Globe.pairs(List.of(start, Globe.from(start, direction, length)));
           assertThat(distance(Globe.pair(origin), Globe.geoJson("LineString", ends)))
-              .isCloseTo(least, within(length / 2000));
+              .isCloseTo(min, within(length / 2000));
         });
   }
 

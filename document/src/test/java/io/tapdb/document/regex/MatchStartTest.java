@@ -21,9 +21,9 @@ class MatchStartTest {
                   + " (?#x) (*SKIP)(*F) \\Q\\E (?<=\\Ga)")
               .split(" ", -1));
 
-  private static String drawn(List<String> from, int most, RandomGenerator random) {
+  private static String drawn(List<String> from, int max, RandomGenerator random) {
     return random
-        .ints(random.nextInt(most + 1), 0, from.size())
+        .ints(random.nextInt(max + 1), 0, from.size())
         .mapToObj(from::get)
         .collect(Collectors.joining());
   }

@@ -164,13 +164,13 @@ class SorterTest {
   void manyRunsAreMergedSoThatFewAreOpen() {
     CountingSpill spill = new CountingSpill();
     Sorter sorter = sorter(0, 1000, spill);
-    int most = 0;
+    int max = 0;
     for (int i = 0; i < 20_000; i++) {
       sorter.add(row(i * 7919 % 97, i));
-      most = Math.max(most, spill.open());
+      max = Math.max(max, spill.open());
     }
     assertThat(spill.written()).isGreaterThan(1000);
-    assertThat(most).isLessThan(100);
+    assertThat(max).isLessThan(100);
     List<String> rows = drain(sorter);
     assertThat(rows).hasSize(20_000);
     for (int i = 1; i < rows.size(); i++) {

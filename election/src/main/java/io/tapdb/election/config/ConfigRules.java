@@ -88,10 +88,10 @@ public record ConfigRules(boolean multipleArbiters) {
         arbiters <= 1 || multipleArbiters,
         "members include " + arbiters + " arbiters; more than one needs allowMultipleArbiters");
     int replicas = config.settings().replicas();
-    long most = MAX_VOTERS - arbiters;
+    long max = MAX_VOTERS - arbiters;
     findings.require(
-        replicas >= 0 && replicas <= most,
-        "settings.replicas must be between 0 and " + most + ", found " + replicas);
+        replicas >= 0 && replicas <= max,
+        "settings.replicas must be between 0 and " + max + ", found " + replicas);
   }
 
   private static void timeouts(SetTimeouts timeouts, FirstRefusal findings) {
@@ -102,9 +102,9 @@ public record ConfigRules(boolean multipleArbiters) {
     atLeast(-1, timeouts.catchUpTakeoverDelayMillis(), "catchUpTakeoverDelayMillis", findings);
   }
 
-  private static void atLeast(int least, int value, String field, FirstRefusal findings) {
+  private static void atLeast(int min, int value, String field, FirstRefusal findings) {
     findings.require(
-        value >= least, "settings." + field + " must be at least " + least + ", found " + value);
+        value >= min, "settings." + field + " must be at least " + min + ", found " + value);
   }
 
   private static void modes(SetConfig config, FirstRefusal findings) {

@@ -84,10 +84,10 @@ class ReconfigRulesTest {
   void aVoterUnderAnotherHostCountsAsOneThatChanges() {
     SetConfig one = Configs.with(THREE, moved(2));
     assertThat(SAFE.check(THREE, next(one))).isEmpty();
-    String most = "at most one voting member";
-    assertRefused(SAFE, THREE, next(Configs.with(one, moved(1))), Kind.INVALID, most);
-    assertRefused(SAFE, THREE, next(Configs.with(one, ordinary(3))), Kind.INVALID, most);
-    assertRefused(SAFE, THREE, next(Configs.without(one, 1)), Kind.INVALID, most);
+    String max = "at most one voting member";
+    assertRefused(SAFE, THREE, next(Configs.with(one, moved(1))), Kind.INVALID, max);
+    assertRefused(SAFE, THREE, next(Configs.with(one, ordinary(3))), Kind.INVALID, max);
+    assertRefused(SAFE, THREE, next(Configs.without(one, 1)), Kind.INVALID, max);
     assertThat(FORCE.check(THREE, next(Configs.with(one, moved(1))))).isEmpty();
     // the one that makes the change is the same under any name
     assertThat(SAFE.check(THREE, next(Configs.with(one, moved(0))))).isEmpty();

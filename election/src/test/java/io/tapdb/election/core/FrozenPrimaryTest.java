@@ -51,11 +51,11 @@ class FrozenPrimaryTest {
         });
   }
 
-  private static void awaitAnother(VirtualSet set, VirtualNode former, long most) {
+  private static void awaitAnother(VirtualSet set, VirtualNode former, long max) {
     long since = set.now;
     while (set.writable() == null || set.writable() == former) {
       set.run(LOOK_MILLIS);
-      assertThat(set.now - since).as(set.transcript::toString).isLessThan(most);
+      assertThat(set.now - since).as(set.transcript::toString).isLessThan(max);
     }
   }
 

@@ -28,8 +28,8 @@ class TakeoverTest {
   /**
    * How long it takes until member 0 runs while all members answer heartbeats; -1 if it does not.
    */
-  private static long untilItRuns(SingleCore bench, OpTime primarys, long most) {
-    for (long passed = 0; passed < most; passed += 100) {
+  private static long untilItRuns(SingleCore bench, OpTime primarys, long max) {
+    for (long passed = 0; passed < max; passed += 100) {
       bench.beats(2, MemberState.SECONDARY, 0, SingleCore.FIRST);
       bench.beats(1, MemberState.PRIMARY, 0, primarys);
       bench.after(100);

@@ -71,23 +71,23 @@ public final class Retention {
     if (!discardsNew(collection)) {
       return;
     }
-    long most = collection.cappedDocuments();
-    boolean tooMany = most > 0 && records >= most;
+    long max = collection.cappedDocuments();
+    boolean tooMany = max > 0 && records >= max;
     if (tooMany || bytes + document.length() > collection.cappedBytes()) {
       throw new TapdbException(
           ErrorCode.RESOURCE_EXHAUSTED,
           "the collection "
               + collection.namespace()
               + " is full and has discard: \"new\"; it holds at most "
-              + (tooMany ? most + " documents" : collection.cappedBytes() + " bytes"));
+              + (tooMany ? max + " documents" : collection.cappedBytes() + " bytes"));
     }
   }
 
   /** Refuses a document that is too large, unless it was at least as large before. */
   public static void checkSize(CollectionEntry collection, Doc before, Doc after) {
-    Value most = collection.options().get(MAX_DOCUMENT_BYTES);
-    if (most.isNumber()
-        && after.length() > most.int64()
+    Value max = collection.options().get(MAX_DOCUMENT_BYTES);
+    if (max.isNumber()
+        && after.length() > max.int64()
         && (before == null || after.length() > before.length())) {
       throw new TapdbException(
           ErrorCode.BSON_OBJECT_TOO_LARGE,
@@ -96,7 +96,7 @@ public final class Retention {
               + " bytes, but maxDocumentBytes of "
               + collection.namespace()
               + " is "
-              + most.int64());
+              + max.int64());
     }
   }
 

@@ -15,33 +15,33 @@ final class BitPacking {
     return Long.SIZE - Long.numberOfLeadingZeros(unsigned);
   }
 
-  private static int groupWidth(long most) {
-    return widthOf((most + 1) * (most + 1) * (most + 1) - 1);
+  private static int groupWidth(long max) {
+    return widthOf((max + 1) * (max + 1) * (max + 1) - 1);
   }
 
-  private static boolean isGrouped(long most) {
-    return widthOf(most) <= MAX_GROUPED_WIDTH && groupWidth(most) < GROUP * widthOf(most);
+  private static boolean isGrouped(long max) {
+    return widthOf(max) <= MAX_GROUPED_WIDTH && groupWidth(max) < GROUP * widthOf(max);
   }
 
-  static void write(long[] values, long most, ByteSink out) {
-    if (!isGrouped(most)) {
-      pack(values, widthOf(most), out);
+  static void write(long[] values, long max, ByteSink out) {
+    if (!isGrouped(max)) {
+      pack(values, widthOf(max), out);
       return;
     }
     long[] groups = new long[Math.ceilDiv(values.length, GROUP)];
     for (int i = values.length - 1; i >= 0; i--) {
-      groups[i / GROUP] = groups[i / GROUP] * (most + 1) + values[i];
+      groups[i / GROUP] = groups[i / GROUP] * (max + 1) + values[i];
     }
-    pack(groups, groupWidth(most), out);
+    pack(groups, groupWidth(max), out);
   }
 
   /** The array may be longer than the count. */
-  static long[] read(ByteSource in, int count, long most) {
-    if (!isGrouped(most)) {
-      return unpack(in, count, widthOf(most));
+  static long[] read(ByteSource in, int count, long max) {
+    if (!isGrouped(max)) {
+      return unpack(in, count, widthOf(max));
     }
-    int radix = (int) most + 1;
-    long[] groups = unpack(in, Math.ceilDiv(count, GROUP), groupWidth(most));
+    int radix = (int) max + 1;
+    long[] groups = unpack(in, Math.ceilDiv(count, GROUP), groupWidth(max));
     long[] values = new long[GROUP * groups.length];
     for (int i = 0; i < groups.length; i++) {
       int upper = (int) groups[i] / radix;

@@ -53,14 +53,14 @@ final class BlockCutter {
    * Writes one block. Unless the last fence is known, it leaves a piece from which to make its own.
    */
   private void cut(byte[] lastFence) {
-    long most = weight <= FULL_WEIGHT + MIN_WEIGHT ? weight : FULL_WEIGHT;
+    long max = weight <= FULL_WEIGHT + MIN_WEIGHT ? weight : FULL_WEIGHT;
     List<Piece> taken = new ArrayList<>();
     long filled = 0;
     boolean endsSeries = false;
     while (waiting.size() > (lastFence == null ? 1 : 0)
-        && filled < most
+        && filled < max
         && !(endsSeries && filled >= MIN_WEIGHT && weight >= MIN_WEIGHT)) {
-      Piece piece = take(most - filled);
+      Piece piece = take(max - filled);
       taken.add(piece);
       filled += piece.weight();
       endsSeries = !waiting.isEmpty() && waiting.getFirst().seriesNumber() != piece.seriesNumber();

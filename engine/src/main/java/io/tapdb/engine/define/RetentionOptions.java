@@ -80,13 +80,13 @@ final class RetentionOptions {
     return newer;
   }
 
-  private static long number(String name, Value given, long least, long most) {
+  private static long number(String name, Value given, long min, long max) {
     if (!given.isNumber()) {
       throw CollectionOptions.wrongType(name, given, "long");
     }
     long number = Numbers.toLong(given);
-    if (Numbers.isNaN(given) || Numbers.toDouble(given) < least || number > most) {
-      throw invalid("'" + name + "' must be within " + least + " and " + most + ", or \"off\"");
+    if (Numbers.isNaN(given) || Numbers.toDouble(given) < min || number > max) {
+      throw invalid("'" + name + "' must be within " + min + " and " + max + ", or \"off\"");
     }
     return number;
   }

@@ -265,7 +265,7 @@ final class TargetCollection {
     if (!isCapped() || Retention.discardsNew(collection)) {
       return false;
     }
-    long most = collection.cappedDocuments();
-    return bytes > collection.cappedBytes() || (most > 0 && records > most);
+    long max = collection.cappedDocuments();
+    return bytes > collection.cappedBytes() || (max > 0 && records > max);
   }
 }

@@ -51,8 +51,8 @@ final class TaskPlan {
   }
 
   /** Takes up to that many units; false if one failed, which leaves the plan unusable. */
-  boolean take(OriginBatch batch, int most) {
-    maxUnits = skip ? 1 : most;
+  boolean take(OriginBatch batch, int max) {
+    maxUnits = skip ? 1 : max;
     if (takeEntries(batch)) {
       position = position.withAt(batch.upTo());
       if (batch.range() == null || !position.isCopying()) {

@@ -62,10 +62,10 @@ final class Capped {
    *
    * @return whether there are still too many
    */
-  boolean trim(int most) {
+  boolean trim(int max) {
     KeyRange all = KeyRange.ALL;
     try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), all, false)) {
-      for (int i = 0; i < most && isOver() && !plan.isFull() && oldest.next(); i++) {
+      for (int i = 0; i < max && isOver() && !plan.isFull() && oldest.next(); i++) {
         remove(Tables.recordId(oldest.key()), new Doc(oldest.value()));
       }
     }
@@ -74,8 +74,8 @@ final class Capped {
 
   /** The newest document stays, however large it is. */
   boolean isOver() {
-    long most = collection.cappedDocuments();
-    return (records > 1 && bytes > collection.cappedBytes()) || (most > 0 && records > most);
+    long max = collection.cappedDocuments();
+    return (records > 1 && bytes > collection.cappedBytes()) || (max > 0 && records > max);
   }
 
   /** A large document can displace a million small ones; later plans remove the rest of them. */

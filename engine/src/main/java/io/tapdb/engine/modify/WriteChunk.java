@@ -34,7 +34,7 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
   private final Author author;
 
   /** How many records it plans for at most. */
-  private volatile int most;
+  private volatile int max;
 
   /**
    * Creates the task for a chunk.
@@ -52,13 +52,13 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
     this.query = query;
     this.change = change;
     this.context = context;
-    this.most = recordIds.length;
+    this.max = recordIds.length;
   }
 
   @Override
   public void blocked() {
     // so that it does not wait forever for a moment in which no document is in use
-    most = Math.max(1, most / 2);
+    max = Math.max(1, max / 2);
   }
 
   @Override
@@ -72,10 +72,10 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
     CollectionEntry collection = view.find(query.request().namespace());
     UpdateResult result = UpdateResult.NONE;
     TapdbException failure = null;
-    int taken = most;
+    int taken = max;
     if (collection != null) {
       context.operation().checkForInterrupt();
-      for (int i = 0; i < most; i++) {
+      for (int i = 0; i < max; i++) {
         if (plan.isFull()) {
           taken = i;
           break;

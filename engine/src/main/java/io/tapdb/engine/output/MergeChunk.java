@@ -32,19 +32,19 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
   private final UUID newCollection;
 
   /** How many rows it plans for at most. */
-  private volatile int most;
+  private volatile int max;
 
   MergeChunk(List<MergeRow> rows, RowMerger merger, WriteContext context) {
     this.rows = rows;
     this.merger = merger;
     this.context = context;
     this.newCollection = context.uuids().get();
-    this.most = rows.size();
+    this.max = rows.size();
   }
 
   @Override
   public void blocked() {
-    most = Math.max(1, most / 2);
+    max = Math.max(1, max / 2);
   }
 
   @Override
@@ -74,7 +74,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
     Planned<OutputRun.Written> run() {
       TapdbException failure = null;
       int taken = 0;
-      while (taken < most && !full && !plan.isFull()) {
+      while (taken < max && !full && !plan.isFull()) {
         MergeRow row = rows.get(taken);
         try {
           if (!keys.add(row.key(merger.matching(collection))) || !merge(row)) {

@@ -170,7 +170,7 @@ final class SeriesMergeStage extends Stage {
   }
 
   private void readPortion(Head head) {
-    long most = bytes + node.memory().bytes() / 2 / (heads.size() + 1);
+    long max = bytes + node.memory().bytes() / 2 / (heads.size() + 1);
     long wanted =
         node.limit() == 0 ? head.portion : Math.min(head.portion, node.limit() - stats.advanced);
     head.portion = Math.min(4 * head.portion, MAX_PORTION);
@@ -178,7 +178,7 @@ final class SeriesMergeStage extends Stage {
     head.rest = null;
     while (head.rest == null && scan.next(read)) {
       keepRead(head);
-      if (head.rows.size() >= wanted || bytes >= most || !memory(reader).tryResize(bytes)) {
+      if (head.rows.size() >= wanted || bytes >= max || !memory(reader).tryResize(bytes)) {
         head.rest = scan.position();
       }
     }

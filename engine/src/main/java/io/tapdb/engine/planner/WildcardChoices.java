@@ -34,10 +34,10 @@ record WildcardChoices(
   List<IndexChoice> all() {
     List<IndexChoice> choices = new ArrayList<>();
     Set<String> tried = new HashSet<>();
-    int most = Math.clamp(MAX_TESTS / (predicates.conditions().size() + 1), 1, MAX_PATHS);
+    int max = Math.clamp(MAX_TESTS / (predicates.conditions().size() + 1), 1, MAX_PATHS);
     for (Predicates.Predicate predicate : predicates.all()) {
       FieldPath path = predicate.path();
-      if (choices.size() < most && isUsable(predicate) && tried.add(path.text())) {
+      if (choices.size() < max && isUsable(predicate) && tried.add(path.text())) {
         List<Predicates.Predicate> on = predicates.on(path);
         on.removeIf(each -> !isUsable(each) || each.origin() == Predicates.Origin.EXISTS);
         choices.add(on.isEmpty() ? atOrBelow(path) : at(path, on));

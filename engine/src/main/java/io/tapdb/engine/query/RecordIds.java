@@ -76,20 +76,20 @@ public final class RecordIds implements AutoCloseable {
   }
 
   /** The next records, at most that many; an empty array after the last one. */
-  public long[] next(int most) {
+  public long[] next(int max) {
     if (scan != null) {
-      return nextOfScan(most);
+      return nextOfScan(max);
     }
-    long[] chunk = Arrays.copyOfRange(collected, at, Math.min(count, at + most));
+    long[] chunk = Arrays.copyOfRange(collected, at, Math.min(count, at + max));
     at += chunk.length;
     return chunk;
   }
 
-  private long[] nextOfScan(int most) {
-    long[] chunk = new long[most];
+  private long[] nextOfScan(int max) {
+    long[] chunk = new long[max];
     int found = 0;
     Row row = new Row();
-    while (found < most && scan.next(row)) {
+    while (found < max && scan.next(row)) {
       if (row.recordId <= lastRecordId) {
         chunk[found++] = row.recordId;
       } else if (!reader.collection().isClustered()) {

@@ -35,10 +35,10 @@ public final class SessionTable {
 
   /** Up to that many sessions that have not written since that second and are not in use. */
   public static List<SessionId> idleSince(
-      Snapshot snapshot, long second, int most, Predicate<SessionId> inUse) {
+      Snapshot snapshot, long second, int max, Predicate<SessionId> inUse) {
     List<SessionId> found = new ArrayList<>();
     try (EntryCursor rows = snapshot.scan(Tables.SESSIONS, KeyRange.ALL, false)) {
-      while (found.size() < most && rows.next()) {
+      while (found.size() < max && rows.next()) {
         if (SessionRow.decode(rows.value()).at().seconds() < second) {
           SessionId session = SessionId.ofKey(rows.key());
           if (!inUse.test(session)) {

@@ -93,12 +93,12 @@ final class History {
     isRead = nowMillis <= readUntilMillis;
     wantedUntilMillis = wanted ? nowMillis + millis : wantedUntilMillis;
     wanted = false;
-    long most = nowMillis <= wantedUntilMillis ? Long.MAX_VALUE : UNREAD_BYTES;
+    long max = nowMillis <= wantedUntilMillis ? Long.MAX_VALUE : UNREAD_BYTES;
     List<View> dropped = new ArrayList<>();
     for (Past past : List.copyOf(oldestFirst)) {
       boolean old = nowMillis - past.retiredMillis() > millis;
       boolean fillsDisk = bytesOnDisk() > settings.historyBytes() * DISK_SHARE;
-      boolean fillsHeap = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > most);
+      boolean fillsHeap = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > max);
       if (!old && !fillsDisk && !fillsHeap) {
         break;
       }

@@ -119,14 +119,14 @@ public final class KeyRun {
             runs.stream().mapToInt(KeyRun::size).sum(),
             runs.stream().mapToInt(run -> run.bytes.length).sum());
     while (!heads.isEmpty()) {
-      Rest least = heads.remove();
+      Rest min = heads.remove();
       Rest second = heads.peek();
       // keys often grow with the record ids, and whole runs then pass without using the queue
       do {
-        out.add(least.run, least.at++);
-      } while (least.at < least.run.size && (second == null || least.compareHeads(second) <= 0));
-      if (least.at < least.run.size) {
-        heads.add(least);
+        out.add(min.run, min.at++);
+      } while (min.at < min.run.size && (second == null || min.compareHeads(second) <= 0));
+      if (min.at < min.run.size) {
+        heads.add(min);
       }
     }
     return out.run();

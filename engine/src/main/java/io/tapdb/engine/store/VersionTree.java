@@ -16,12 +16,12 @@ import java.util.Arrays;
  */
 final class VersionTree {
   private static final int MAX_KEYS = 32;
-  private static final byte[] LEAST = {};
+  private static final byte[] MIN_KEY = {};
   private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Object[].class);
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-  private volatile Node root = new Node(true, LEAST, null, new byte[0][], new Object[0]);
+  private volatile Node root = new Node(true, MIN_KEY, null, new byte[0][], new Object[0]);
 
   /** What the running {@link #put} has found. */
   private Version replaced;
@@ -157,8 +157,8 @@ final class VersionTree {
     Node top = put(root, key, timestamp, value);
     if (top.keys.length > MAX_KEYS) {
       Node upper = top.half(true);
-      byte[][] keys = {LEAST, upper.low};
-      root = new Node(false, LEAST, null, keys, new Object[] {top.half(false), upper});
+      byte[][] keys = {MIN_KEY, upper.low};
+      root = new Node(false, MIN_KEY, null, keys, new Object[] {top.half(false), upper});
     } else if (top != root) {
       root = top;
     }
@@ -218,7 +218,7 @@ final class VersionTree {
         }
         at = leaf.lower(bound) + 1;
       } else {
-        byte[] first = bound == null ? LEAST : bound;
+        byte[] first = bound == null ? MIN_KEY : bound;
         leaf = leafOf(first);
         at = leaf.lower(first);
       }

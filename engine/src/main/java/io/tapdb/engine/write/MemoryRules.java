@@ -112,12 +112,12 @@ final class MemoryRules {
   /** A document may have thousands of keys in an index, or long ones. */
   private long usedBy(CollectionEntry collection) {
     CollectionTotals totals = view.snapshot().totals(collection.recordTable());
-    long least = totals.records() * MemoryTables.ENTRY_BYTES;
-    long bytes = totals.bytes() + least;
+    long min = totals.records() * MemoryTables.ENTRY_BYTES;
+    long bytes = totals.bytes() + min;
     for (IndexEntry index : collection.indexes()) {
       long keys =
           view.snapshot().heapBytesOf(index.table(), collection.recordTable(), totals.records());
-      bytes += Math.max(least, keys);
+      bytes += Math.max(min, keys);
     }
     return bytes;
   }

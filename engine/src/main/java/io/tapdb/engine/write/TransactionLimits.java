@@ -22,12 +22,12 @@ record TransactionLimits(Transactions.Settings settings, Journal journal, long a
       }
     }
     long size = transaction.bytes() + plan.bytes();
-    long most = Math.min(settings.eachBytes(), journal.maxBytesAtOnce());
-    if (size > most) {
+    long max = Math.min(settings.eachBytes(), journal.maxBytesAtOnce());
+    if (size > max) {
       throw new TapdbException(
           ErrorCode.TRANSACTION_TOO_LARGE,
           "Total size of all transaction operations must be less than "
-              + most
+              + max
               + " bytes, which this node can log at once. Actual size is "
               + size);
     }

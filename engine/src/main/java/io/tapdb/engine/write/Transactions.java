@@ -102,10 +102,10 @@ public final class Transactions {
 
   /** A transaction without changes is charged nothing, so their number is limited instead. */
   private void makeRoomForOneMore() {
-    long most = memory.limit() / BYTES_FOR_EACH_OPEN;
+    long max = memory.limit() / BYTES_FOR_EACH_OPEN;
     Transaction oldest;
     synchronized (open) {
-      if (open.size() < most) {
+      if (open.size() < max) {
         return;
       }
       oldest = open.iterator().next();
@@ -113,8 +113,7 @@ public final class Transactions {
     if (clock.millis() < oldest.endMillis()) {
       throw new TapdbException(
           ErrorCode.TEMPORARILY_UNAVAILABLE,
-          most
-              + " transactions are open, the limit for this heap; run the transaction again later");
+          max + " transactions are open, the limit for this heap; run the transaction again later");
     }
     end(oldest, TransactionEnd.LIFETIME);
   }

@@ -70,9 +70,9 @@ final class RandomRequests {
     return value(1, arrays);
   }
 
-  String list(Supplier<String> each, int least, int most) {
+  String list(Supplier<String> each, int min, int max) {
     return Stream.generate(each)
-        .limit(random.nextInt(least, most + 1))
+        .limit(random.nextInt(min, max + 1))
         .collect(Collectors.joining(", "));
   }
 
@@ -147,9 +147,9 @@ final class RandomRequests {
   }
 
   /** Paths of which none is below another. */
-  List<String> paths(int most) {
+  List<String> paths(int max) {
     List<String> paths = new ArrayList<>();
-    for (int i = random.nextInt(most) + 1; i > 0; i--) {
+    for (int i = random.nextInt(max) + 1; i > 0; i--) {
       FieldPath next = FieldPath.of(path());
       if (paths.stream().noneMatch(other -> FieldPath.of(other).overlaps(next))) {
         paths.add(next.text());

@@ -56,9 +56,9 @@ class IndexedPathsTest {
       };
     }
 
-    private String list(Supplier<String> each, int least, int most) {
+    private String list(Supplier<String> each, int min, int max) {
       List<String> all = new ArrayList<>();
-      for (int i = random.nextInt(least, most + 1); i > 0; i--) {
+      for (int i = random.nextInt(min, max + 1); i > 0; i--) {
         all.add(each.get());
       }
       return String.join(", ", all);

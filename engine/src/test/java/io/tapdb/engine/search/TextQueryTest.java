@@ -166,9 +166,9 @@ class TextQueryTest {
     }
   }
 
-  private static List<String> words(RandomGenerator random, int least, int most) {
+  private static List<String> words(RandomGenerator random, int min, int max) {
     return Stream.generate(() -> WORDS.get(random.nextInt(WORDS.size())))
-        .limit(random.nextInt(least, most + 1))
+        .limit(random.nextInt(min, max + 1))
         .toList();
   }
 

@@ -72,8 +72,8 @@ public final class AccessBenchmark implements Callable<Integer> {
         Path path = directory.path();
         SetAccess logins = SetAccess.withLogins(path);
         switch (part) {
-          case RIGHTS -> reads(path, logins, "login and rights", WITH_PRIVILEGES);
-          case TLS -> reads(path, withTls(logins, path), "login, rights and TLS", WITH_TLS);
+          case RIGHTS -> reads(path, logins, "login and privileges", WITH_PRIVILEGES);
+          case TLS -> reads(path, withTls(logins, path), "login, privileges and TLS", WITH_TLS);
           case LOGINS -> writes(path, logins);
         }
       }
@@ -86,14 +86,13 @@ public final class AccessBenchmark implements Callable<Integer> {
     return access.withTls(ca.file(), ca.issue("member", "CN=localhost").file());
   }
 
-  private void reads(Path directory, SetAccess access, String with, double least)
-      throws IOException {
+  private void reads(Path directory, SetAccess access, String with, double min) throws IOException {
     try (PointLoad open = PointLoad.start(directory.resolve("open"), SetAccess.OPEN);
         PointLoad secured = PointLoad.start(directory.resolve("secured"), access)) {
       String name = "point reads with " + with;
       Turns.Outcome share = compare(name, open.reads(), secured.reads());
-      share.processor().judgeAtLeast(report.targets(), name + ": CPU time", least);
-      share.clock().judgeAtLeast(report.targets(), name + ": rate", least);
+      share.processor().judgeAtLeast(report.targets(), name + ": CPU time", min);
+      share.clock().judgeAtLeast(report.targets(), name + ": rate", min);
     }
   }
 

@@ -274,12 +274,12 @@ public final class BackupBenchmark implements Callable<Integer> {
       return seconds;
     }
 
-    private void judge(Alternation times, String side, String peer, double most) {
+    private void judge(Alternation times, String side, String peer, double max) {
       String target = data + side + " / " + peer;
       if (times.has(peer)) {
-        report.targets().atMost(target, most, times.median(side) / times.median(peer), "");
+        report.targets().atMost(target, max, times.median(side) / times.median(peer), "");
       } else {
-        report.targets().inconclusive(target, "at most " + most, "no NATS");
+        report.targets().inconclusive(target, "at most " + max, "no NATS");
       }
     }
   }

@@ -36,12 +36,12 @@ public final class PairedRatio {
   }
 
   /** The lower end of the interval that contains the true median in 95 of 100 runs. */
-  public double least() {
+  public double min() {
     return ratios.isEmpty() ? Double.NEGATIVE_INFINITY : at(middle() - Math.sqrt(ratios.size()));
   }
 
   /** The upper end of that interval. */
-  public double most() {
+  public double max() {
     return ratios.isEmpty() ? Double.POSITIVE_INFINITY : at(middle() + Math.sqrt(ratios.size()));
   }
 
@@ -51,7 +51,7 @@ public final class PairedRatio {
    */
   public void judgeAtMost(Targets targets, String target, double bound) {
     String wanted = String.format(Locale.ROOT, "at most %.2f", bound);
-    if (median() <= bound || least() > bound) {
+    if (median() <= bound || min() > bound) {
       targets.judge(target, wanted, median() <= bound, toString());
     } else {
       targets.inconclusive(target, wanted, this + "; run more pairs");
@@ -61,7 +61,7 @@ public final class PairedRatio {
   /** Compares the median with the lowest ratio that is wanted, in the same way. */
   public void judgeAtLeast(Targets targets, String target, double bound) {
     String wanted = String.format(Locale.ROOT, "at least %.2f", bound);
-    if (median() >= bound || most() < bound) {
+    if (median() >= bound || max() < bound) {
       targets.judge(target, wanted, median() >= bound, toString());
     } else {
       targets.inconclusive(target, wanted, this + "; run more pairs");
@@ -72,14 +72,14 @@ public final class PairedRatio {
   public Document toDocument(String name) {
     return new Document("name", name)
         .append("ratio", median())
-        .append("from", least())
-        .append("to", most())
+        .append("from", min())
+        .append("to", max())
         .append("pairs", ratios.size());
   }
 
   @Override
   public String toString() {
     return String.format(
-        Locale.ROOT, "%.3f (%.3f to %.3f, %d pairs)", median(), least(), most(), ratios.size());
+        Locale.ROOT, "%.3f (%.3f to %.3f, %d pairs)", median(), min(), max(), ratios.size());
   }
 }

@@ -46,8 +46,8 @@ public final class Targets {
   }
 
   /** A value that must not exceed the target. */
-  public void atMost(String target, double most, double measured, String unit) {
-    judge(target, "at most " + text(most) + unit, measured <= most, text(measured) + unit);
+  public void atMost(String target, double max, double measured, String unit) {
+    judge(target, "at most " + text(max) + unit, measured <= max, text(measured) + unit);
   }
 
   /** A value that must be below the target. */
@@ -56,8 +56,8 @@ public final class Targets {
   }
 
   /** A value that must not be below the target. */
-  public void atLeast(String target, double least, double measured, String unit) {
-    judge(target, "at least " + text(least) + unit, measured >= least, text(measured) + unit);
+  public void atLeast(String target, double min, double measured, String unit) {
+    judge(target, "at least " + text(min) + unit, measured >= min, text(measured) + unit);
   }
 
   /** Another condition that depends on the machine. */

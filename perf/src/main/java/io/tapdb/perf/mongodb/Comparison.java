@@ -73,6 +73,6 @@ final class Comparison {
     String name = row.name() + ", as a share of TapDB's in [" + baseline.row().name() + "]";
     report.line(name + ": " + share);
     report.add(share.toDocument(name));
-    baseline.share().ifPresent(least -> share.judgeAtLeast(report.targets(), name, least));
+    baseline.share().ifPresent(min -> share.judgeAtLeast(report.targets(), name, min));
   }
 }

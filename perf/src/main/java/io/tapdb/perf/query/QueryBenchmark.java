@@ -182,7 +182,7 @@ public final class QueryBenchmark implements Callable<Integer> {
       finding.append("postgresMillis", median(millis[1])).append("speed", speed.median());
       line +=
           String.format(Locale.ROOT, ", PostgreSQL %9.2f ms, speed %s", median(millis[1]), speed);
-      goal.ifPresent(least -> speed.judgeAtLeast(report.targets(), target, least));
+      goal.ifPresent(min -> speed.judgeAtLeast(report.targets(), target, min));
     } else if (goal.isPresent() && !alone) {
       report.targets().inconclusive(target, "at least " + goal.getAsDouble(), "no PostgreSQL");
     }

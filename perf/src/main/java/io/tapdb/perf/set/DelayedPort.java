@@ -75,12 +75,12 @@ final class DelayedPort implements Closeable {
   private void carry(Socket from, Socket to) throws IOException {
     sockets.add(from);
     from.setTcpNoDelay(true);
-    BlockingQueue<Packet> underway = new LinkedBlockingQueue<>();
-    start(() -> receive(from, underway));
-    start(() -> deliver(underway, to));
+    BlockingQueue<Packet> inFlight = new LinkedBlockingQueue<>();
+    start(() -> receive(from, inFlight));
+    start(() -> deliver(inFlight, to));
   }
 
-  private void receive(Socket from, BlockingQueue<Packet> underway) {
+  private void receive(Socket from, BlockingQueue<Packet> inFlight) {
     byte[] buffer = new byte[READ_BYTES];
     int count;
     do {
@@ -89,13 +89,13 @@ final class DelayedPort implements Closeable {
       } catch (IOException broken) {
         count = 0;
       }
-      underway.add(new Packet(Arrays.copyOf(buffer, count), System.nanoTime() + oneWayNanos));
+      inFlight.add(new Packet(Arrays.copyOf(buffer, count), System.nanoTime() + oneWayNanos));
     } while (count > 0);
   }
 
-  private void deliver(BlockingQueue<Packet> underway, Socket to) {
+  private void deliver(BlockingQueue<Packet> inFlight, Socket to) {
     try {
-      for (Packet next = underway.take(); next.bytes.length > 0; next = underway.take()) {
+      for (Packet next = inFlight.take(); next.bytes.length > 0; next = inFlight.take()) {
         while (next.dueNanos - System.nanoTime() > 0) {
           LockSupport.parkNanos(next.dueNanos - System.nanoTime());
         }

@@ -110,7 +110,7 @@ public final class DistanceBenchmark implements Callable<Integer> {
     }
   }
 
-  private void rates(String work, OptionalDouble least, Alternation.Turn time)
+  private void rates(String work, OptionalDouble min, Alternation.Turn time)
       throws IOException, InterruptedException {
     Alternation turns = inTurns(time);
     for (int trip : trips) {
@@ -118,7 +118,7 @@ public final class DistanceBenchmark implements Callable<Integer> {
       String name = show(work, trip, turns, "s");
       report.line("  share of the rate without delay: " + share);
       report.add(share.toDocument(name));
-      least.ifPresent(bound -> share.judgeAtLeast(report.targets(), name, bound));
+      min.ifPresent(bound -> share.judgeAtLeast(report.targets(), name, bound));
     }
   }
 

@@ -39,9 +39,9 @@ final class FlowPlot {
   }
 
   /** The frame of a chart, and the maximum of its scale. */
-  private record Chart(int left, int top, double most) {
+  private record Chart(int left, int top, double max) {
     double y(double value) {
-      return top + HEIGHT * (1 - Math.clamp(value, 0, most) / most);
+      return top + HEIGHT * (1 - Math.clamp(value, 0, max) / max);
     }
   }
 
@@ -96,7 +96,7 @@ final class FlowPlot {
         "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"none\" stroke=\"#ccc\"/>%n",
         chart.left(), chart.top(), WIDTH, HEIGHT);
     svg.format("<text x=\"%d\" y=\"%d\">%s</text>%n", chart.left(), chart.top() - 6, title);
-    for (double value : new double[] {0, marked, chart.most()}) {
+    for (double value : new double[] {0, marked, chart.max()}) {
       double y = chart.y(value);
       String place = "x=\"%d\" y=\"%.1f\" text-anchor=\"end\"";
       svg.format("<text " + place + ">%,.0f</text>%n", chart.left() - 5, y + 4, value);

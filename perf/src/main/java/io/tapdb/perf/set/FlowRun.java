@@ -103,7 +103,7 @@ final class FlowRun {
   }
 
   /** The maximum over the evaluated samples; NaN, which misses every target, if there are none. */
-  double most(ToDoubleFunction<Sample> figure) {
+  double max(ToDoubleFunction<Sample> figure) {
     return looks().stream()
         .filter(each -> each.second() >= settleSeconds)
         .mapToDouble(figure)
@@ -118,7 +118,7 @@ final class FlowRun {
    * @param apply maximum rate at which a secondary may apply entries
    */
   void judge(Targets targets, FlowRun classic, int apply) {
-    targets.below(name() + ": most lag of a majority", targetSeconds, most(Sample::lag), " s");
+    targets.below(name() + ": most lag of a majority", targetSeconds, max(Sample::lag), " s");
     double used = 100 * result.applied() / apply;
     targets.atLeast(name() + ": of what secondaries can apply", MIN_USED_PERCENT, used, " %");
     double others = classic.deviation();
@@ -130,8 +130,8 @@ final class FlowRun {
         .append("perSecond", Math.round(perSecond()))
         .append("appliedPerSecond", Math.round(result.applied()))
         .append("deviationPer100ms", Math.round(deviation()))
-        .append("mostLagSeconds", most(Sample::lag))
-        .append("mostLagToldSeconds", most(Sample::reported))
+        .append("mostLagSeconds", max(Sample::lag))
+        .append("mostLagToldSeconds", max(Sample::reported))
         .append("writeP99Millis", p99Millis())
         .append(
             "looks",
@@ -159,8 +159,8 @@ final class FlowRun {
             perSecond(),
             deviation(),
             result.applied(),
-            most(Sample::lag),
-            most(Sample::reported),
+            max(Sample::lag),
+            max(Sample::reported),
             p99Millis());
     StringBuilder lags = new StringBuilder("    lag, s, every 5 s:     ");
     StringBuilder paces = new StringBuilder("    writes/s, every 5 s:   ");

@@ -31,9 +31,9 @@ final class LagSeries implements LagSampler.Looks {
     long newest = millis(primary, WRITTEN);
     samples.add(
         new Document("second", Math.round(10 * second) / 10.0)
-            .append("received", newest - least(others, WRITTEN, newest))
-            .append("durable", newest - least(others, "lastDurableWallTime", newest))
-            .append("applied", newest - least(others, APPLIED, newest))
+            .append("received", newest - min(others, WRITTEN, newest))
+            .append("durable", newest - min(others, "lastDurableWallTime", newest))
+            .append("applied", newest - min(others, APPLIED, newest))
             .append("committed", newest - millis(primary, "lastCommittedWallTime")));
   }
 
@@ -56,12 +56,12 @@ final class LagSeries implements LagSampler.Looks {
     return Math.max(0, newest - reached) / 1000.0;
   }
 
-  private static long least(List<Document> members, String position, long newest) {
-    long least = newest;
+  private static long min(List<Document> members, String position, long newest) {
+    long min = newest;
     for (Document each : members) {
-      least = Math.min(least, millis(each, position));
+      min = Math.min(min, millis(each, position));
     }
-    return least;
+    return min;
   }
 
   private static long millis(Document fields, String name) {
@@ -109,7 +109,7 @@ final class LagSeries implements LagSampler.Looks {
     List<String> lines = new ArrayList<>();
     for (String stage : STAGES) {
       double[] means = quarters(stage);
-      long most = samples.stream().mapToLong(each -> each.getLong(stage)).max().orElse(0);
+      long max = samples.stream().mapToLong(each -> each.getLong(stage)).max().orElse(0);
       lines.add(
           String.format(
               Locale.ROOT,
@@ -119,7 +119,7 @@ final class LagSeries implements LagSampler.Looks {
               means[1],
               means[2],
               means[3],
-              most));
+              max));
     }
     return lines;
   }

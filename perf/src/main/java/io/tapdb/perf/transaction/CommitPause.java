@@ -65,10 +65,10 @@ final class CommitPause {
 
   private static void fill(CommandTransaction transaction, int documents, int bytes) {
     String text = "x".repeat(bytes);
-    int most = Math.min(documents, STATEMENT_BYTES / bytes);
-    for (int from = 0; from < documents; from += most) {
+    int max = Math.min(documents, STATEMENT_BYTES / bytes);
+    for (int from = 0; from < documents; from += max) {
       List<Document> some = new ArrayList<>();
-      for (int i = from; i < Math.min(documents, from + most); i++) {
+      for (int i = from; i < Math.min(documents, from + max); i++) {
         some.add(new Document("_id", i).append("text", text));
       }
       transaction.insert(COLLECTION, some.toArray(Document[]::new));

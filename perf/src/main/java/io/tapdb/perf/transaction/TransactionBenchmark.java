@@ -222,7 +222,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
     pause("other writes wait for a commit of 40 MB", LARGE_MILLIS, pause, 40, 1 << 20);
   }
 
-  private void pause(String target, double most, CommitPause pause, int documents, int bytes) {
+  private void pause(String target, double max, CommitPause pause, int documents, int bytes) {
     List<Double> millis = pause.millis(rounds, documents, bytes);
     double median = millis.get(millis.size() / 2);
     String found =
@@ -230,8 +230,8 @@ public final class TransactionBenchmark implements Callable<Integer> {
             Locale.ROOT, "%.1f ms (%.1f to %.1f)", median, millis.getFirst(), millis.getLast());
     report.line(String.format(Locale.ROOT, "%-62s %s", target, found));
     report.add(new Document("name", target).append("millis", millis));
-    String wanted = String.format(Locale.ROOT, "at most %.0f ms", most);
-    report.targets().judge(target, wanted, median <= most, found);
+    String wanted = String.format(Locale.ROOT, "at most %.0f ms", max);
+    report.targets().judge(target, wanted, median <= max, found);
   }
 
   private void hot(TestCluster set, TapClient client) {

@@ -28,7 +28,7 @@ class AlternationTest {
       turns.add("slow", speed);
     }
     PairedRatio ratio = turns.ratio("fast", "slow");
-    assertThat(ratio.least()).isEqualTo(ratio.most()).isEqualTo(2);
+    assertThat(ratio.min()).isEqualTo(ratio.max()).isEqualTo(2);
     assertThat(turns.sides()).containsExactly("fast", "slow");
   }
 }

@@ -47,7 +47,7 @@ class ClosedLoopTest {
   @Test
   void neverHasMoreInFlightThanAsked() throws InterruptedException {
     Queue<CompletableFuture<String>> open = new ConcurrentLinkedQueue<>();
-    AtomicInteger most = new AtomicInteger();
+    AtomicInteger max = new AtomicInteger();
     AtomicInteger inFlight = new AtomicInteger();
     AtomicBoolean over = new AtomicBoolean();
     Thread server =
@@ -67,14 +67,14 @@ class ClosedLoopTest {
             .run(
                 "later",
                 () -> {
-                  most.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
+                  max.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
                   CompletableFuture<String> answer = new CompletableFuture<>();
                   open.add(answer);
                   return answer;
                 });
     over.set(true);
     server.join();
-    assertThat(most).hasValue(5);
+    assertThat(max).hasValue(5);
     assertThat(measured.operations()).isPositive();
   }
 

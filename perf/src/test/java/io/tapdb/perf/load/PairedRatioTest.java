@@ -29,8 +29,8 @@ class PairedRatioTest {
   void theMedianAndItsIntervalAreFound() {
     PairedRatio costs = costs(0.9, 0.03, 100);
     assertThat(costs.median()).isCloseTo(0.9, within(0.01));
-    assertThat(costs.least()).isBetween(0.88, costs.median());
-    assertThat(costs.most()).isBetween(costs.median(), 0.92);
+    assertThat(costs.min()).isBetween(0.88, costs.median());
+    assertThat(costs.max()).isBetween(costs.median(), 0.92);
     PairedRatio two = new PairedRatio();
     two.add(1, 1);
     two.add(3, 1);

@@ -44,7 +44,7 @@ class FlowRunTest {
     FlowRun run = run("smooth", 1.5, APPLY, slots(90, 110));
     assertThat(run.perSecond()).isEqualTo(1000);
     assertThat(run.deviation()).isCloseTo(100, within(0.001));
-    assertThat(run.most(FlowRun.Sample::lag)).isEqualTo(1.5);
+    assertThat(run.max(FlowRun.Sample::lag)).isEqualTo(1.5);
   }
 
   @Test

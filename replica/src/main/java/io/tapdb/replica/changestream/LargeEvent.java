@@ -19,13 +19,13 @@ final class LargeEvent {
 
   private LargeEvent() {}
 
-  static TapdbException tooLarge(int bytes, int most) {
+  static TapdbException tooLarge(int bytes, int max) {
     return new TapdbException(
         ErrorCode.BSON_OBJECT_TOO_LARGE,
         "a change event is "
             + bytes
             + " bytes long, at most "
-            + most
+            + max
             + " are possible; leave out fields with $project, or add"
             + " $changeStreamSplitLargeEvent as the last stage");
   }
@@ -42,20 +42,20 @@ final class LargeEvent {
    *
    * @param place the place behind it, which is that of the last fragment
    */
-  static List<Doc> split(Doc event, ResumeToken place, TokenForm form, int most) {
+  static List<Doc> split(Doc event, ResumeToken place, TokenForm form, int max) {
     List<DocWriter> parts = new ArrayList<>();
     DocWriter part = null;
     FieldCursor field = event.fields();
     while (field.next()) {
       int bytes = field.elementEnd() - field.elementStart();
       // a reply has room for the frame around the largest document
-      if (bytes > most + FRAME_BYTES) {
-        throw tooLarge(event.length(), most);
+      if (bytes > max + FRAME_BYTES) {
+        throw tooLarge(event.length(), max);
       }
       if (field.nameIs("_id")) {
         continue;
       }
-      if (part == null || part.size() + bytes + FRAME_BYTES > most) {
+      if (part == null || part.size() + bytes + FRAME_BYTES > max) {
         part = new DocWriter(bytes + FRAME_BYTES);
         parts.add(part);
       }

@@ -274,17 +274,11 @@ public final class Arguments {
     return atLeast(0, field, number(field, otherwise));
   }
 
-  private static long atLeast(long least, String field, long number) {
-    if (number < least) {
+  private static long atLeast(long min, String field, long number) {
+    if (number < min) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
-          "BSON field '"
-              + field
-              + "' value must be >= "
-              + least
-              + ", actual value '"
-              + number
-              + "'");
+          "BSON field '" + field + "' value must be >= " + min + ", actual value '" + number + "'");
     }
     return number;
   }

@@ -122,8 +122,8 @@ public final class CursorReplies {
 
   /** What the only batch leaves out is lost, so it is as large as in MongoDB whatever the heap. */
   private QueryCursor.Batch batch(Invocation invocation, int documents, boolean single) {
-    int most = single ? limits.documentBytes() : limits.replyBytes();
-    int bytes = Math.min(most, invocation.connection().replyBytes());
+    int max = single ? limits.documentBytes() : limits.replyBytes();
+    int bytes = Math.min(max, invocation.connection().replyBytes());
     ReplyRoom room = invocation.mayLoseReply() ? invocation.sink().room() : ReplyRoom.UNLIMITED;
     return new QueryCursor.Batch(documents, bytes, single, room);
   }

@@ -56,12 +56,12 @@ public record QueryOptions(Limits limits, Parameters parameters, ReadConcern con
 
   /** Refuses a batch of write statements that is empty or too large. */
   public void checkBatch(int statements) {
-    int most = limits.batchStatements();
-    if (statements == 0 || statements > most) {
+    int max = limits.batchStatements();
+    if (statements == 0 || statements > max) {
       throw new TapdbException(
           ErrorCode.INVALID_LENGTH,
           "Write batch sizes must be between 1 and "
-              + most
+              + max
               + ". Got "
               + statements
               + " operations.");

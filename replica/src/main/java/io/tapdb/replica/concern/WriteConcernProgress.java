@@ -116,7 +116,7 @@ public record WriteConcernProgress(
     if (counts == null) {
       return OpTime.NULL;
     }
-    OpTime least = ALL;
+    OpTime min = ALL;
     for (Map.Entry<String, Integer> tag : counts.entrySet()) {
       Map<String, OpTime> byValue = new HashMap<>();
       for (Member member : config.members()) {
@@ -126,9 +126,9 @@ public record WriteConcernProgress(
         }
       }
       OpTime reached = highest(new ArrayList<>(byValue.values()), tag.getValue());
-      least = reached.isAfter(least) ? least : reached;
+      min = reached.isAfter(min) ? min : reached;
     }
-    return least;
+    return min;
   }
 
   private static OpTime later(OpTime one, OpTime other) {

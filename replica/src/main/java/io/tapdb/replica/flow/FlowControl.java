@@ -303,7 +303,7 @@ public final class FlowControl {
     if (added > 0) {
       FlowParameters.Sampling asked = parameters.sampling();
       FlowParameters.Sampling sampling =
-          smooth ? new FlowParameters.Sampling(Math.min(asked.most(), FINE_SAMPLES), 1) : asked;
+          smooth ? new FlowParameters.Sampling(Math.min(asked.max(), FINE_SAMPLES), 1) : asked;
       long timestamp = member.progress().own().applied().opTime().timestamp();
       int ops = (int) Math.min(added, Integer.MAX_VALUE);
       samples.add(timestamp, ops, charged, sampling);

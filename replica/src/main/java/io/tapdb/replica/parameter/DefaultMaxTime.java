@@ -78,9 +78,9 @@ public final class DefaultMaxTime {
 
   /** Sets the deadline of a read that has no limit of its own; may wait for the disk. */
   public void limit(RunningOperation read) {
-    long most = millis.get();
-    if (most > 0 && !read.command().has("maxTimeMS")) {
-      read.limitNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(most, Integer.MAX_VALUE)));
+    long max = millis.get();
+    if (max > 0 && !read.command().has("maxTimeMS")) {
+      read.limitNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(max, Integer.MAX_VALUE)));
       read.checkForInterrupt();
     }
   }

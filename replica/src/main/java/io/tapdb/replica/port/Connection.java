@@ -195,8 +195,8 @@ public final class Connection {
   }
 
   /** Sets the largest batch that the client accepts. */
-  public void replyBytes(int most) {
-    replyBytes = most;
+  public void replyBytes(int max) {
+    replyBytes = max;
   }
 
   /** The names of the compressors that both sides support. */

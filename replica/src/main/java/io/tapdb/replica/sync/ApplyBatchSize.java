@@ -38,16 +38,16 @@ final class ApplyBatchSize {
   int nextBatchSize() {
     double each = nanosPerEntry;
     int paced = each == 0 ? MAX : (int) Math.clamp(PORTION_NANOS / each, MIN, MAX);
-    int most = (int) Math.min(paced, context.parameters().replBatchLimitOperations.get());
+    int max = (int) Math.min(paced, context.parameters().replBatchLimitOperations.get());
     double rate = context.applyRate();
     if (rate == Double.POSITIVE_INFINITY) {
-      return most;
+      return max;
     }
     long now = context.nowNanos();
     double burst = Math.max(1, rate / MIN);
     allowed = Math.min(burst, allowed + (now - allowedAtNanos) / NANOS * rate);
     allowedAtNanos = now;
-    int portion = (int) Math.min(most, allowed);
+    int portion = (int) Math.min(max, allowed);
     allowed -= portion;
     return portion;
   }

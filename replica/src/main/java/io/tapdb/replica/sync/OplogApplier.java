@@ -109,14 +109,14 @@ final class OplogApplier implements OplogReader.Taker {
     if (delay > 0) {
       newest = context.clock().millis() - delay * 1000;
     }
-    int most = pace.nextBatchSize();
-    List<RawEntry> due = new ArrayList<>(Math.min(most, taken.size()));
+    int max = pace.nextBatchSize();
+    List<RawEntry> due = new ArrayList<>(Math.min(max, taken.size()));
     while (!taken.isEmpty()
-        && due.size() < most
+        && due.size() < max
         && (delay <= 0 || taken.peek().wallMillis() <= newest)) {
       due.add(taken.remove());
     }
-    if (most == 0 && !taken.isEmpty()) {
+    if (max == 0 && !taken.isEmpty()) {
       lookAgainSoon();
     }
     if (due.isEmpty()) {

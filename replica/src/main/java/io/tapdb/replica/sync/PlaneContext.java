@@ -176,9 +176,9 @@ final class PlaneContext {
    * they are applied. A delayed member keeps all of them in its oplog.
    */
   boolean canAcceptMore() {
-    long most =
+    long max =
         Math.min(DataMetrics.MAX_UNAPPLIED, data().oplog().space().settings().maxBytes() / 4);
-    return metrics.bytesUnapplied.sum() <= most || delaySecs() > 0;
+    return metrics.bytesUnapplied.sum() <= max || delaySecs() > 0;
   }
 
   private SetTimeouts timeouts() {

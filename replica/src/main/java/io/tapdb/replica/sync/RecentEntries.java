@@ -111,10 +111,10 @@ final class RecentEntries {
   /**
    * The entries after that one.
    *
-   * @param most how many bytes; at least one entry is returned, even if it is larger
+   * @param max how many bytes; at least one entry is returned, even if it is larger
    * @return empty if it is the newest, null if it is not known here
    */
-  synchronized List<RawEntry> after(OpTime opTime, int count, long most) {
+  synchronized List<RawEntry> after(OpTime opTime, int count, long max) {
     int from = indexBehind(opTime);
     if (from < 0) {
       return null;
@@ -124,7 +124,7 @@ final class RecentEntries {
     for (int i = from; i < size && found.size() < count; i++) {
       RawEntry entry = at(i);
       taken += entry.bytes().length;
-      if (taken > most && !found.isEmpty()) {
+      if (taken > max && !found.isEmpty()) {
         break;
       }
       found.add(entry);

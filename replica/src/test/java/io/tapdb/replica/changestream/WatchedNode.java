@@ -131,21 +131,21 @@ final class WatchedNode implements AutoCloseable {
     }
 
     /** Asks for at most that many events, and waits for up to an hour. */
-    Pending ask(int most) {
+    Pending ask(int max) {
       Pending pending =
           node.begin(
               "test",
               "{getMore: "
                   + show(opened, "cursor.id")
                   + ", collection: 'c', maxTimeMS: 3600000, batchSize: "
-                  + most
+                  + max
                   + "}");
       node.threads().settle();
       return pending;
     }
 
-    List<Doc> next(int most) {
-      return events(ask(most).reply());
+    List<Doc> next(int max) {
+      return events(ask(max).reply());
     }
   }
 

@@ -159,8 +159,8 @@ class CollationCommandsTest {
     assertThat(values("n", "{find: 'c', sort: {_id: 1}}")).isEqualTo("[2, 1, 3]");
     assertThat(values("n", "{find: 'c', sort: {_id: 1}, " + SIMPLE + "}")).isEqualTo("[1, 2, 3]");
     ok("{update: 'c', updates: [{q: {_id: 'A'}, u: {$inc: {n: 5}}, upsert: true}]}");
-    Doc least = ok("{findAndModify: 'c', sort: {n: 1}, update: {$inc: {n: 3}}, " + SIMPLE + "}");
-    assertThat(plain(least.get("value"))).isEqualTo("{_id: B, n: 1}");
+    Doc min = ok("{findAndModify: 'c', sort: {n: 1}, update: {$inc: {n: 3}}, " + SIMPLE + "}");
+    assertThat(plain(min.get("value"))).isEqualTo("{_id: B, n: 1}");
     assertThat(plain(ok("{findAndModify: 'c', query: {_id: 'b'}, remove: true}").get("value")))
         .isEqualTo("{_id: B, n: 4}");
     ok("{delete: 'c', deletes: [{q: {_id: {k: 'C'}}, limit: 1}]}");

@@ -157,8 +157,8 @@ class HelloInSetTest {
   void aSocketWithManyWaitsKeepsNoOtherFromWaiting() {
     set.become(config(), MemberState.SECONDARY, 5);
     Doc hello = Json.parse(await(set.view().counter(), 1000));
-    int most = Limits.ofHeap(256L << 20).connections();
-    for (int i = 0; i < most; i++) {
+    int max = Limits.ofHeap(256L << 20).connections();
+    for (int i = 0; i < max; i++) {
       assertThat(node.begin("admin", hello).isDone()).isFalse();
     }
 

@@ -429,8 +429,8 @@ class InitialSyncTest {
 
   @Test
   void powerMayFailBetweenAnyTwoSteps() {
-    int most = 400;
-    for (int steps = 0; steps < most; steps++) {
+    int max = 400;
+    for (int steps = 0; steps < max; steps++) {
       Pair pair = new Pair(Seeds.random(21), 12, 6);
       pair.begin();
       int made = 0;
@@ -438,14 +438,14 @@ class InitialSyncTest {
         made++;
       }
       if (made < steps) {
-        most = 0;
+        max = 0;
       }
       pair.fresh.crash();
       pair.outcomes.clear();
       copyIfNeeded(pair);
       pair.checkEqual();
     }
-    assertThat(most).isZero();
+    assertThat(max).isZero();
   }
 
   @Test

@@ -206,8 +206,8 @@ class RollbackTest {
 
   @Test
   void powerMayFailBetweenAnyTwoSteps() {
-    int most = 200;
-    for (int steps = 0; steps < most; steps++) {
+    int max = 200;
+    for (int steps = 0; steps < max; steps++) {
       Parted set = new Parted(Seeds.random(11), 15, 12);
       set.begin();
       int made = 0;
@@ -215,7 +215,7 @@ class RollbackTest {
         made++;
       }
       if (made < steps) {
-        most = 0;
+        max = 0;
       }
       set.old.crash();
       set.outcomes.clear();
@@ -224,7 +224,7 @@ class RollbackTest {
       assertThat(set.old.last()).isEqualTo(set.common);
       set.checkEqual();
     }
-    assertThat(most).isZero();
+    assertThat(max).isZero();
   }
 
   @Test

@@ -115,14 +115,14 @@ class SecondarySideTest {
       // nothing can be appended there as long as nothing gets to its disk
       follower.threads.committing(false);
       follower.threads.maintaining(false);
-      long most = 0;
+      long max = 0;
       for (int i = 0; i < 1500; i++) {
         primary.insert("c", "{_id: " + i + ", text: '" + TEXT + "'}");
         scene.settle();
-        most = Math.max(most, primary.plane.source().bytesInFlight());
+        max = Math.max(max, primary.plane.source().bytesInFlight());
       }
       // one batch; the rest waits at the source
-      assertThat(most).isBetween(1L, 2400L);
+      assertThat(max).isBetween(1L, 2400L);
       assertThat(follower.last()).isLessThan(primary.last());
       follower.threads.committing(true);
       follower.threads.maintaining(true);

@@ -65,8 +65,8 @@ final class Admission {
 
   private boolean takeClient(Channel connection) {
     boolean stranger = requiresLogin && !isLoopback(connection);
-    int most = stranger ? maxClients - Math.min(KEPT_FOR_LOOPBACK, maxClients / 8) : maxClients;
-    if (clients >= most || (stranger && strangers.size() >= maxClients - maxClients / 4)) {
+    int max = stranger ? maxClients - Math.min(KEPT_FOR_LOOPBACK, maxClients / 8) : maxClients;
+    if (clients >= max || (stranger && strangers.size() >= maxClients - maxClients / 4)) {
       return false;
     }
     clients++;

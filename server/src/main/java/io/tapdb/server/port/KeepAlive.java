@@ -32,10 +32,10 @@ final class KeepAlive {
   }
 
   private static void atMost(
-      ServerBootstrap bootstrap, SocketChannel any, SocketOption<Integer> option, int most)
+      ServerBootstrap bootstrap, SocketChannel any, SocketOption<Integer> option, int max)
       throws IOException {
     if (any.supportedOptions().contains(option)) {
-      bootstrap.childOption(NioChannelOption.of(option), Math.min(any.getOption(option), most));
+      bootstrap.childOption(NioChannelOption.of(option), Math.min(any.getOption(option), max));
     }
   }
 }

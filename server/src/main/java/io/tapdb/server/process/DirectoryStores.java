@@ -51,7 +51,7 @@ public final class DirectoryStores implements StoreFiles {
           directory.part("scratch").resolve("copies"));
     }
     long blockCache = given > 0 ? given : MachineMemory.blockCacheBytes();
-    int openFiles = StoreSettings.openFilesOfBase(OpenFiles.ofProcess().most());
+    int openFiles = StoreSettings.openFilesOfBase(OpenFiles.ofProcess().max());
     return store("base", path -> RocksStableStore.open(path, blockCache, openFiles));
   }
 

@@ -61,7 +61,7 @@ final class MachineShare {
       log.warn(
           NodeLog.Component.STORAGE,
           LOG_DIRECTORY_OPEN,
-          "Other users of this machine can read the data folder, with all documents and password"
+          "Other users of this machine can read the data directory, with all documents and password"
               + " keys; run chmod 700 on it",
           new DocWriter().put("dbPath", directory.path().toString()));
     }
@@ -77,7 +77,7 @@ final class MachineShare {
           "This process may have few files open, so there can be few connections; raise the limit"
               + " (ulimit -n)",
           new DocWriter()
-              .put("openFilesLimit", files.most())
+              .put("openFilesLimit", files.max())
               .put("maxConnections", connections)
               .put("recommendedMinimum", RECOMMENDED_FILES));
     }

@@ -72,8 +72,8 @@ final class NodeWorkers implements Workers {
 
   /** The size to which a pool of clients grows. */
   static int maxThreads(int usual, long heapBytes) {
-    int least = usual + Math.ceilDiv(usual, MAX_GROWTH);
-    return Math.clamp(heapBytes / HEAP_BYTES_PER_THREAD, least, MAX_GROWTH * usual);
+    int min = usual + Math.ceilDiv(usual, MAX_GROWTH);
+    return Math.clamp(heapBytes / HEAP_BYTES_PER_THREAD, min, MAX_GROWTH * usual);
   }
 
   private static NodeWorkers reserveFor(int threads, int queue, Consumer<Throwable> onFault) {

@@ -10,9 +10,9 @@ import java.lang.management.ManagementFactory;
  * Divides the limit of open files between stores and connections. Connections get what the stores
  * leave, so clients may be refused but never keep a node from writing.
  *
- * @param most the operating system's limit, sockets included
+ * @param max the operating system's limit, sockets included
  */
-record OpenFiles(long most) {
+record OpenFiles(long max) {
   /** A minimum, so that a node can always be inspected. */
   private static final int MIN_CONNECTIONS = 32;
 
@@ -32,12 +32,12 @@ record OpenFiles(long most) {
    */
   int connections(int wanted, OplogSettings oplog) {
     long segments = (oplog.maxBytes() + oplog.reserveBytes()) / oplog.segmentBytes() + 1;
-    long left = most / 5 * 4 - StoreSettings.openFiles(most) - segments;
+    long left = max / 5 * 4 - StoreSettings.openFiles(max) - segments;
     return (int) Math.min(wanted, Math.max(left, MIN_CONNECTIONS));
   }
 
   /** The additional connections reserved for other members. */
   int memberConnections() {
-    return Math.clamp(most / 20, 8, 128);
+    return Math.clamp(max / 20, 8, 128);
   }
 }

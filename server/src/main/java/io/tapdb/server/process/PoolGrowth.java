@@ -36,7 +36,7 @@ final class PoolGrowth {
   private int size;
 
   /** The size that idle processors have allowed. */
-  private int least;
+  private int min;
 
   private int looks;
   private int looksWithoutEnd;
@@ -52,7 +52,7 @@ final class PoolGrowth {
     this.sizes = sizes;
     this.wereIdle = wereIdle;
     this.size = sizes.first();
-    this.least = size;
+    this.min = size;
     this.endedBefore = ended;
   }
 
@@ -61,14 +61,14 @@ final class PoolGrowth {
    * which must not call for yet more.
    */
   int looksOfLongTask() {
-    return LOOKS_OF_LONG_TASK * size / least;
+    return LOOKS_OF_LONG_TASK * size / min;
   }
 
   /** The size from now on, given the tasks that have ended, that run or wait, and that are long. */
   int next(long ended, long pending, int longTasks) {
     looksWithoutEnd = ended == endedBefore ? looksWithoutEnd + 1 : 0;
     // threads that were added for tasks which then end are not needed
-    size = (int) Math.max(least, size - (ended - endedBefore));
+    size = (int) Math.max(min, size - (ended - endedBefore));
     endedBefore = ended;
     boolean asks = size < sizes.forWaiting() && looks++ % LOOKS_FOR_IDLENESS == 0;
     // the first answer is about the time before this stretch
@@ -78,7 +78,7 @@ final class PoolGrowth {
       size = Math.min(2 * size, sizes.max());
     } else if (pending > size && idle) {
       size = Math.min(2 * size, sizes.forWaiting());
-      least = size;
+      min = size;
     }
     size = Math.clamp((long) sizes.first() + longTasks, size, sizes.max());
     return size;

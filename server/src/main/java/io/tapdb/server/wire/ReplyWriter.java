@@ -23,8 +23,8 @@ final class ReplyWriter {
 
   /** Whether encoding such a reply would block an event loop too long. */
   static boolean isLong(Request request, Doc reply) {
-    int most = isPacked(request) ? MessageReader.LONG_PACKED_BYTES : MessageReader.LONG_BYTES;
-    return reply.length() > most;
+    int max = isPacked(request) ? MessageReader.LONG_PACKED_BYTES : MessageReader.LONG_BYTES;
+    return reply.length() > max;
   }
 
   /** The memory for encoding a reply; compressing takes its plain and its packed form. */

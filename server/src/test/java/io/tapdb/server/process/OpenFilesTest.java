@@ -19,9 +19,9 @@ class OpenFilesTest {
 
   @Test
   void connectionsLeaveRoomForTheStoresTheLogAndTheRest() {
-    for (int most : new int[] {1024, 1300, 4096, 10_240}) {
-      int connections = new OpenFiles(most).connections(100_000, SMALL);
-      assertThat(connections).isBetween(200, most * 4 / 5 - StoreSettings.openFiles(most) - 16);
+    for (int max : new int[] {1024, 1300, 4096, 10_240}) {
+      int connections = new OpenFiles(max).connections(100_000, SMALL);
+      assertThat(connections).isBetween(200, max * 4 / 5 - StoreSettings.openFiles(max) - 16);
     }
     assertThat(new OpenFiles(4096).connections(100_000, LARGE))
         .as("a longer log has more files")
@@ -36,6 +36,6 @@ class OpenFilesTest {
 
   @Test
   void theProcessHasALimitThatCanBeUsed() {
-    assertThat(OpenFiles.ofProcess().most()).isGreaterThan(100);
+    assertThat(OpenFiles.ofProcess().max()).isGreaterThan(100);
   }
 }

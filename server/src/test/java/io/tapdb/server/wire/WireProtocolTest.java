@@ -355,13 +355,13 @@ class WireProtocolTest {
             join(
                 body(0, command("{insert: 'c', ordered: false}", "test")),
                 section("documents", large, large, large)));
-    byte[] most = Arrays.copyOf(insert, insert.length - 1_000_000);
+    byte[] max = Arrays.copyOf(insert, insert.length - 1_000_000);
     List<WireClient> stalled = new ArrayList<>();
     try {
       // more than the limit for incomplete messages, which is less than an eighth of the heap
-      for (long sent = 0; sent <= Runtime.getRuntime().maxMemory() / 8; sent += most.length) {
+      for (long sent = 0; sent <= Runtime.getRuntime().maxMemory() / 8; sent += max.length) {
         stalled.add(client());
-        stalled.getLast().send(most);
+        stalled.getLast().send(max);
       }
       try (WireClient good = client()) {
         good.send(insert);

@@ -74,8 +74,8 @@ public final class MarketData implements Iterator<BsonDocument> {
   }
 
   private long moved(long cents) {
-    int most = (int) Math.max(1, cents / 200);
-    return Math.max(1, cents + random.nextInt(-most, most + 1));
+    int max = (int) Math.max(1, cents / 200);
+    return Math.max(1, cents + random.nextInt(-max, max + 1));
   }
 
   static String security(int number) {

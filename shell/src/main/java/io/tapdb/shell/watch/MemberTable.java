@@ -25,14 +25,14 @@ final class MemberTable {
   /**
    * A column after host and role.
    *
-   * @param least its width in a narrow table
+   * @param min its width in a narrow table
    * @param rank 1 is the most important column
    * @param cell its text, from the activity and the lag of a member
    */
   private record Column(
       String title,
       int width,
-      int least,
+      int min,
       int rank,
       BiFunction<MemberActivity, String, String> cell) {}
 
@@ -83,7 +83,7 @@ final class MemberTable {
     int left = width - hostWidth - 1 - ROLE_WIDTH;
     Set<Column> fitting = new HashSet<>();
     for (Column each : COLUMNS.stream().sorted(Comparator.comparingInt(Column::rank)).toList()) {
-      left -= 1 + each.least;
+      left -= 1 + each.min;
       if (left < 0) {
         break;
       }
@@ -119,7 +119,7 @@ final class MemberTable {
   }
 
   private void add(Column column, String cell, StringBuilder line) {
-    int cells = full ? column.width : column.least;
+    int cells = full ? column.width : column.min;
     line.append(' ').append(" ".repeat(Math.max(0, cells - cell.length()))).append(cell);
   }
 

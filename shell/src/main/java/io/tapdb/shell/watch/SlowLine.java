@@ -18,17 +18,17 @@ record SlowLine(String host, Document line) {
   private static final Pattern SLOW = Pattern.compile("\"id\": ?5180[13]\\b");
 
   /** The latest lines about slow operations in the log of a member, oldest first. */
-  static List<SlowLine> of(String host, List<String> log, int most) {
+  static List<SlowLine> of(String host, List<String> log, int max) {
     List<String> slow = log.stream().filter(SLOW.asPredicate()).toList();
-    return slow.subList(Math.max(0, slow.size() - most), slow.size()).stream()
+    return slow.subList(Math.max(0, slow.size() - max), slow.size()).stream()
         .map(line -> new SlowLine(host, Document.parse(line)))
         .toList();
   }
 
   /** The latest of the lines of all members, oldest first. */
-  static List<SlowLine> newest(Stream<SlowLine> lines, int most) {
+  static List<SlowLine> newest(Stream<SlowLine> lines, int max) {
     List<SlowLine> all = lines.sorted(Comparator.comparing(SlowLine::time)).toList();
-    return all.subList(Math.max(0, all.size() - most), all.size());
+    return all.subList(Math.max(0, all.size() - max), all.size());
   }
 
   private Date time() {

@@ -125,7 +125,7 @@ final class WatchedSet implements AutoCloseable {
   }
 
   /** The latest slow operations of all members. */
-  List<SlowLine> slowLines(int most) {
+  List<SlowLine> slowLines(int max) {
     Document ask = new Document("getLog", "global");
     return SlowLine.newest(
         members.entrySet().stream()
@@ -134,9 +134,9 @@ final class WatchedSet implements AutoCloseable {
                 each -> {
                   Document log = each.getValue().run(ask);
                   List<String> lines = log.getList("log", String.class, List.of());
-                  return SlowLine.of(each.getKey(), lines, most).stream();
+                  return SlowLine.of(each.getKey(), lines, max).stream();
                 }),
-        most);
+        max);
   }
 
   @Override

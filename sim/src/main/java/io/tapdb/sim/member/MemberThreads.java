@@ -58,8 +58,8 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
 
   /** The delay until a thread is scheduled. */
   private long turn() {
-    long most = random.nextInt(200) == 0 ? STARVED_MICROS : maxTurnMicros;
-    return random.nextLong(1, most);
+    long max = random.nextInt(200) == 0 ? STARVED_MICROS : maxTurnMicros;
+    return random.nextLong(1, max);
   }
 
   @Override

@@ -79,8 +79,8 @@ public final class StampedDocuments {
 
   /** Sizes are distributed evenly over orders of magnitude; the two largest are rarer. */
   private int payloadBytes(RandomGenerator random) {
-    int most = random.nextInt(10) < 8 ? Math.clamp(COMMON, smallest, largest) : largest;
-    double magnitude = random.nextDouble() * Math.log((double) most / smallest);
+    int max = random.nextInt(10) < 8 ? Math.clamp(COMMON, smallest, largest) : largest;
+    double magnitude = random.nextDouble() * Math.log((double) max / smallest);
     return (int) (smallest * Math.exp(magnitude));
   }
 

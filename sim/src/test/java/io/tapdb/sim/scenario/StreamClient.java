@@ -110,7 +110,7 @@ final class StreamClient {
   }
 
   /** The next events, at most that many; those of the first batch at first. */
-  List<Doc> batch(int most) {
+  List<Doc> batch(int max) {
     if (!first.isEmpty()) {
       return unread();
     }
@@ -122,7 +122,7 @@ final class StreamClient {
                 + "'}, collection: '"
                 + collection
                 + "', batchSize: "
-                + most
+                + max
                 + ", maxTimeMS: 20}"));
   }
 

@@ -177,8 +177,8 @@ public final class InspectCommand implements Callable<Integer> {
   private int range(DirectoryReader reader, PrintWriter out) throws IOException {
     Position from = position(entries.getFirst());
     Position to = entries.size() > 1 ? position(entries.getLast()) : END;
-    long most = limit == null ? Long.MAX_VALUE : limit;
-    int damaged = new EntryPrinter(reader.oplog(), out).range(from, to, most, namespace);
+    long max = limit == null ? Long.MAX_VALUE : limit;
+    int damaged = new EntryPrinter(reader.oplog(), out).range(from, to, max, namespace);
     return damaged == 0
         ? WHOLE
         : refuse(

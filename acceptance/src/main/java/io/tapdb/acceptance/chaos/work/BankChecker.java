@@ -11,38 +11,38 @@ import java.util.Locale;
  * of unknown outcome may have taken effect or not. Thread-safe.
  */
 final class BankChecker {
-  private final long[] least;
-  private final long[] most;
+  private final long[] min;
+  private final long[] max;
   private final long sum;
   private final List<String> problems = new ArrayList<>();
 
   /** Accounts with the same initial balance. */
   BankChecker(int accounts, long each) {
-    this.least = new long[accounts];
-    this.most = new long[accounts];
+    this.min = new long[accounts];
+    this.max = new long[accounts];
     this.sum = accounts * each;
     for (int i = 0; i < accounts; i++) {
-      least[i] = each;
-      most[i] = each;
+      min[i] = each;
+      max[i] = each;
     }
   }
 
   /** A transfer was sent; its outcome is unknown. */
   synchronized void begin(int from, int to, long amount) {
-    least[from] -= amount;
-    most[to] += amount;
+    min[from] -= amount;
+    max[to] += amount;
   }
 
   /** It took effect. */
   synchronized void done(int from, int to, long amount) {
-    most[from] -= amount;
-    least[to] += amount;
+    max[from] -= amount;
+    min[to] += amount;
   }
 
   /** It failed and will never take effect. */
   synchronized void refused(int from, int to, long amount) {
-    least[from] += amount;
-    most[to] -= amount;
+    min[from] += amount;
+    max[to] -= amount;
   }
 
   /** A read returned all accounts. */
@@ -57,16 +57,16 @@ final class BankChecker {
   synchronized List<String> check(List<Long> accounts) {
     shown(accounts);
     List<String> all = new ArrayList<>(problems);
-    for (int i = 0; i < least.length; i++) {
-      if (accounts.get(i) < least[i] || accounts.get(i) > most[i]) {
+    for (int i = 0; i < min.length; i++) {
+      if (accounts.get(i) < min[i] || accounts.get(i) > max[i]) {
         all.add(
             String.format(
                 Locale.ROOT,
                 "account %d has %d; by what was acknowledged it has %d to %d",
                 i,
                 accounts.get(i),
-                least[i],
-                most[i]));
+                min[i],
+                max[i]));
       }
     }
     return all;

@@ -72,8 +72,8 @@ record ServerSelector(
     if (preference.maxStalenessSeconds() < 0) {
       return candidates;
     }
-    long most = TimeUnit.SECONDS.toMillis(preference.maxStalenessSeconds());
-    return candidates.stream().filter(one -> stalenessMillis(one) <= most).toList();
+    long max = TimeUnit.SECONDS.toMillis(preference.maxStalenessSeconds());
+    return candidates.stream().filter(one -> stalenessMillis(one) <= max).toList();
   }
 
   /**
@@ -105,11 +105,11 @@ record ServerSelector(
   }
 
   private static List<ServerDescription> near(List<ServerDescription> all, long thresholdNanos) {
-    long least = Long.MAX_VALUE;
+    long min = Long.MAX_VALUE;
     for (ServerDescription server : all) {
-      least = Math.min(least, server.roundTripNanos());
+      min = Math.min(min, server.roundTripNanos());
     }
-    long nearest = least;
+    long nearest = min;
     return all.stream()
         .filter(server -> server.roundTripNanos() - nearest <= thresholdNanos)
         .toList();

@@ -47,8 +47,8 @@ class ChronicleTwinTest {
   }
 
   private static byte[] value(RandomGenerator random) {
-    int most = random.nextInt(40) == 0 ? 100_000 : random.nextInt(4) == 0 ? 2000 : 12;
-    byte[] value = new byte[random.nextInt(most + 1)];
+    int max = random.nextInt(40) == 0 ? 100_000 : random.nextInt(4) == 0 ? 2000 : 12;
+    byte[] value = new byte[random.nextInt(max + 1)];
     random.nextBytes(value);
     return value;
   }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** The client's side of one SCRAM exchange: {@link #first}, {@link #answer}, {@link #isSigned}. */
 public final class ScramProof {
   /** Fewer make passwords easy to guess. */
-  private static final int FEWEST_ITERATIONS = 4096;
+  private static final int MIN_ITERATIONS = 4096;
 
   private static final Pattern COUNT = Pattern.compile("\\d{1,9}");
 
@@ -61,7 +61,7 @@ public final class ScramProof {
     int iterations = COUNT.matcher(count).matches() ? Integer.parseInt(count) : 0;
     if (!both.startsWith(nonce)
         || salt.length == 0
-        || iterations < FEWEST_ITERATIONS
+        || iterations < MIN_ITERATIONS
         || iterations > Parameters.MAX_SCRAM_ITERATIONS) {
       throw ScramText.malformed("the nonce, the salt or the iteration count is not acceptable");
     }

@@ -59,10 +59,10 @@ final class ReplicationMetrics {
         .close();
   }
 
-  private static void buffer(DocWriter into, LongAdder count, LongAdder bytes, long most) {
+  private static void buffer(DocWriter into, LongAdder count, LongAdder bytes, long max) {
     into.put("count", Math.max(0, count.sum()))
         .put("sizeBytes", Math.max(0, bytes.sum()))
-        .put("maxSizeBytes", most)
+        .put("maxSizeBytes", max)
         .close();
   }
 }

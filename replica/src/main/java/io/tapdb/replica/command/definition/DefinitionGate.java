@@ -102,10 +102,10 @@ final class DefinitionGate {
    * Links and backups get definitions inside of replies, which have room for a document's depth.
    */
   private static void checkDepth(Doc command) {
-    int most = DocumentLimits.DEFAULT.maxDepth();
-    if (Nesting.of(command) > most) {
+    int max = DocumentLimits.DEFAULT.maxDepth();
+    if (Nesting.of(command) > max) {
       throw new TapdbException(
-          ErrorCode.OVERFLOW, "a definition may be nested at most " + most + " levels deep");
+          ErrorCode.OVERFLOW, "a definition may be nested at most " + max + " levels deep");
     }
   }
 }

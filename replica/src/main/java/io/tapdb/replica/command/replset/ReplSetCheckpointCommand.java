@@ -89,10 +89,10 @@ public final class ReplSetCheckpointCommand extends Command {
         part(arguments, CheckpointRequests.MAX_DIGESTED_BYTES, "checksummed at once"));
   }
 
-  private static CheckpointRequests.Part part(Arguments arguments, int most, String what) {
+  private static CheckpointRequests.Part part(Arguments arguments, int max, String what) {
     long bytes = arguments.count(CheckpointRequests.BYTES, 0);
-    if (bytes < 1 || bytes > most) {
-      throw new TapdbException(ErrorCode.BAD_VALUE, "from 1 to " + most + " bytes can be " + what);
+    if (bytes < 1 || bytes > max) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "from 1 to " + max + " bytes can be " + what);
     }
     return new CheckpointRequests.Part(
         arguments.requiredString(CheckpointRequests.FILE),

@@ -81,7 +81,7 @@ public final class ReplSetResizeOplogCommand extends Command {
   }
 
   /** A number within bounds, or a missing value. */
-  private static Value number(Arguments arguments, String field, double least, double most) {
+  private static Value number(Arguments arguments, String field, double min, double max) {
     Value value = arguments.value(field);
     if (value.isMissing()) {
       return value;
@@ -90,15 +90,15 @@ public final class ReplSetResizeOplogCommand extends Command {
       throw arguments.wrongType(field, value, "double");
     }
     double number = Numbers.toDouble(value);
-    if (!(number >= least && number <= most)) {
+    if (!(number >= min && number <= max)) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
           "BSON field 'replSetResizeOplog."
               + field
               + "' must be from "
-              + least
+              + min
               + " to "
-              + most
+              + max
               + ", actual value '"
               + value
               + "'");

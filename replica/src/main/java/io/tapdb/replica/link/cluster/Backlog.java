@@ -37,12 +37,12 @@ final class Backlog {
    *
    * @param isCarried tells the databases whose operations travel
    */
-  static List<Doc> after(Oplog oplog, long position, Predicate<String> isCarried, int most) {
+  static List<Doc> after(Oplog oplog, long position, Predicate<String> isCarried, int max) {
     Backlog backlog = new Backlog(isCarried);
     try {
       OplogCursor cursor = oplog.afterTimestamp(position);
       long bytes = 0;
-      while (backlog.rows.size() < most && bytes < MAX_BYTES && cursor.next()) {
+      while (backlog.rows.size() < max && bytes < MAX_BYTES && cursor.next()) {
         if (Long.compareUnsigned(cursor.opTime().timestamp(), position) > 0) {
           bytes += cursor.entry().length;
           new ParsedLogEntry(cursor.opTime(), cursor.entry()).operations().forEach(backlog::add);
@@ -52,7 +52,7 @@ final class Backlog {
       // the oplog has moved on meanwhile; what has been read is listed
     }
     backlog.endTask();
-    return backlog.rows.subList(0, Math.min(most, backlog.rows.size()));
+    return backlog.rows.subList(0, Math.min(max, backlog.rows.size()));
   }
 
   private void add(ParsedLogEntry operation) {

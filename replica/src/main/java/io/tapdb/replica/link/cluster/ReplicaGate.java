@@ -40,11 +40,11 @@ record ReplicaGate(
     if (!isOfReplica(request)) {
       return;
     }
-    long most = parameters.clusterReplication.replicas.get();
-    if (most == 0) {
+    long max = parameters.clusterReplication.replicas.get();
+    if (max == 0) {
       throw Sides.notEnabled(Sides.OF_ORIGIN + " on the origin");
     }
-    checkPlace(request.reader().name(), most);
+    checkPlace(request.reader().name(), max);
     if (data.engine().databases().catalog().cluster().isPaused()) {
       // a replica that has to wait keeps its place, and the oplog that it needs
       holds.note(request, null, user);
@@ -55,7 +55,7 @@ record ReplicaGate(
   }
 
   /** If there are too many, because the number was lowered, those with the first names stay. */
-  private void checkPlace(String replica, long most) {
+  private void checkPlace(String replica, long max) {
     long since = clock.millis() - PLACE_MILLIS;
     List<String> served =
         holds.readers().stream()
@@ -63,13 +63,13 @@ record ReplicaGate(
             .map(FeedHolds.Row::name)
             .toList();
     int place = served.contains(replica) ? served.indexOf(replica) : served.size();
-    if (place >= most) {
+    if (place >= max) {
       throw new TapdbException(
           ErrorCode.RESOURCE_EXHAUSTED,
           "the origin has as many replicas as its "
               + Sides.OF_ORIGIN
               + " allows, which is "
-              + most
+              + max
               + "; raise it there");
     }
   }

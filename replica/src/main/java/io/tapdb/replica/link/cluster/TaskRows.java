@@ -23,13 +23,13 @@ final class TaskRows {
   private TaskRows() {}
 
   /** Up to that many tasks of a link, the newest first; one that fails is the newest. */
-  static List<Doc> of(LinkStatus status, int most) {
+  static List<Doc> of(LinkStatus status, int max) {
     List<Doc> rows = new ArrayList<>();
-    if (status.failure() != null && most > 0) {
+    if (status.failure() != null && max > 0) {
       rows.add(failed(status.failure()));
     }
     if (status.history() != null) {
-      status.history().newest(most - rows.size()).forEach(task -> rows.add(finished(task)));
+      status.history().newest(max - rows.size()).forEach(task -> rows.add(finished(task)));
     }
     return rows;
   }

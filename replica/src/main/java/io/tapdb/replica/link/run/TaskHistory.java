@@ -70,8 +70,8 @@ public final class TaskHistory {
   }
 
   /** Up to that many of the last 1,000 tasks, the newest first. */
-  public synchronized List<LinkTask> newest(int most) {
-    return newest.stream().limit(most).toList();
+  public synchronized List<LinkTask> newest(int max) {
+    return newest.stream().limit(max).toList();
   }
 
   /** The totals of all tasks. */

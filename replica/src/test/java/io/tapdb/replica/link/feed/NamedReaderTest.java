@@ -53,18 +53,18 @@ class NamedReaderTest {
     return show(node.ok(opening(name, "")), "cursor.id");
   }
 
-  private Doc more(String cursor, int most) {
+  private Doc more(String cursor, int max) {
     Pending reply =
         node.begin(
             "test",
-            "{getMore: " + cursor + ", collection: 'c', maxTimeMS: 10, batchSize: " + most + "}");
+            "{getMore: " + cursor + ", collection: 'c', maxTimeMS: 10, batchSize: " + max + "}");
     node.threads().advance(20);
     return reply.reply();
   }
 
   /** The next events: the id for an insert, otherwise the type. */
-  private List<String> next(String cursor, int most) {
-    Doc reply = more(cursor, most);
+  private List<String> next(String cursor, int max) {
+    Doc reply = more(cursor, max);
     assertThat(reply.has("errmsg")).as("%s", reply).isFalse();
     List<String> events = new ArrayList<>();
     FieldCursor each = TestNode.at(reply, "cursor.nextBatch").doc().fields();

@@ -30,13 +30,13 @@ class BatchesTest {
   @Test
   void onlyATransactionBeyondTheMemoryIsCut() {
     Doc large = doc("p", "p".repeat(Batcher.USUAL_BYTES));
-    int most = Batcher.MAX_BYTES / Batcher.USUAL_BYTES;
+    int max = Batcher.MAX_BYTES / Batcher.USUAL_BYTES;
     List<Batch> batches = new ArrayList<>();
     Batcher batcher = new Batcher(1, batches::add);
     Collections.nCopies(3, change(2, large)).forEach(batcher::add);
-    Collections.nCopies(most + 1, change(3, large)).forEach(batcher::add);
+    Collections.nCopies(max + 1, change(3, large)).forEach(batcher::add);
     batcher.reach(4);
-    assertThat(shown(batches)).containsExactly("3 to 2", most + " to 2", "1 to 4");
+    assertThat(shown(batches)).containsExactly("3 to 2", max + " to 2", "1 to 4");
     assertThat(batches).map(Batch::splitsTransaction).containsExactly(false, true, false);
   }
 
