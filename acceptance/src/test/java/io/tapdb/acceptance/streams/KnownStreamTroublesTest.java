@@ -12,12 +12,14 @@ import io.tapdb.perf.stream.CommandStream;
 import io.tapdb.perf.stream.StreamReaders;
 import io.tapdb.perf.stream.StreamTarget;
 import io.tapdb.perf.stream.TurnedLog;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,15 +77,21 @@ class KnownStreamTroublesTest {
         receiver);
   }
 
-  /** Number of threads of the node in or outside its pools, without those of the JVM. */
-  private static long threads(boolean pooled) throws IOException {
+  /** Names of the node's threads in or outside its pools, without numbers and the JVM's own. */
+  private static List<String> threads(boolean pooled) throws IOException {
     Path tasks = Path.of("/proc", String.valueOf(set.process(0).pid()), "task");
     try (Stream<Path> all = Files.list(tasks)) {
       return all.map(KnownStreamTroublesTest::name)
           .filter(name -> !name.matches("(?s)(C[12] Comp|GC |G1 |Attach).*"))
           .filter(name -> name.matches("(?s)(worker|brief|packer|reserve)-.*") == pooled)
-          .count();
+          .map(name -> name.replaceAll("\\d|\\n", ""))
+          .toList();
     }
+  }
+
+  /** The first thread of a kind may start at any time. */
+  private static int beyondTheFirstOfEachKind(List<String> threads) {
+    return threads.size() - Set.copyOf(threads).size();
   }
 
   private static String name(Path task) {
@@ -96,10 +104,10 @@ class KnownStreamTroublesTest {
 
   @Test
   void aThousandStreamsShowEachItsChangeAndTakeNoThreads() throws IOException {
-    long threads;
+    int threads;
     long bytes;
     try (StreamReaders some = filtered(FEW, (stream, event) -> {})) {
-      threads = threads(false);
+      threads = beyondTheFirstOfEachKind(threads(false));
       bytes = LiveHeap.bytes(set.process(0).pid());
       some.check();
     }
@@ -111,9 +119,14 @@ class KnownStreamTroublesTest {
                 shown
                     .computeIfAbsent(stream, any -> new ArrayList<>())
                     .add(event.get("documentKey", Document.class).get("_id")))) {
-      assertThat(threads(false)).isLessThanOrEqualTo(threads);
+      // for a moment, a new thread of a pool has the name of the one that started it
+      Eventually.passes(
+          () -> {
+            List<String> now = threads(false);
+            assertThat(beyondTheFirstOfEachKind(now)).as("%s", now).isLessThanOrEqualTo(threads);
+          });
       // the pools grow for a while after a burst of requests
-      assertThat(threads(true)).isLessThan(MANY / 5);
+      assertThat(threads(true)).hasSizeLessThan(MANY / 5);
       long each = (LiveHeap.bytes(set.process(0).pid()) - bytes) / (MANY - FEW);
       assertThat(each).as("bytes of a stream").isLessThan(50 * KILOBYTE);
       collection("filtered")
