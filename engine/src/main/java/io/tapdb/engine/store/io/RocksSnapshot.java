@@ -4,13 +4,19 @@ package io.tapdb.engine.store.io;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.PrefetchingScan;
 import io.tapdb.engine.store.StableSnapshot;
+import io.tapdb.engine.store.Tables;
 import io.tapdb.oplog.OpTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.rocksdb.KeyMayExist;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -44,6 +50,9 @@ final class RocksSnapshot implements StableSnapshot {
   private final ReadOptions options;
   private final DeadRanges dead;
   private final long cacheBytes;
+
+  /** Its owner, and the prefetchers of scans that are reading. */
+  private final AtomicInteger holders = new AtomicInteger(1);
 
   /** Takes over the snapshot; the ranges are those of the same state. */
   RocksSnapshot(RocksDB db, Snapshot snapshot, DeadRanges dead, long cacheBytes) {
@@ -127,7 +136,33 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public EntryCursor scanOnce(int table, KeyRange range) {
-    return new Walk(table, range, false, Blocks.NOT_CACHED);
+    return scanOnce(table, range, PrefetchThread::ifFree);
+  }
+
+  EntryCursor scanOnce(
+      int table, KeyRange range, Supplier<Optional<PrefetchingScan.Prefetcher>> prefetchers) {
+    EntryCursor whole = new Walk(table, range, false, Blocks.NOT_CACHED);
+    if (Tables.kind(table) != Tables.RECORDS) {
+      return whole;
+    }
+    PrefetchingScan.Prefetch prefetch =
+        new PrefetchingScan.Prefetch(
+            prefetchers, (part, reader) -> lend(table, part, reader), PrefetchThread.STRETCH_BYTES);
+    return new PrefetchingScan(whole, range, prefetch);
+  }
+
+  /**
+   * A query closes its snapshot before its cursors, so their prefetchers have to hold it
+   * themselves.
+   */
+  private void lend(int table, KeyRange range, Consumer<EntryCursor> reader) {
+    if (holders.getAndUpdate(count -> count > 0 ? count + 1 : count) > 0) {
+      try (Walk walk = new Walk(table, range, false, Blocks.NOT_CACHED)) {
+        reader.accept(walk);
+      } finally {
+        close();
+      }
+    }
   }
 
   /** Reads the block cache. */
@@ -143,9 +178,11 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public void close() {
-    options.close();
-    db.releaseSnapshot(snapshot);
-    snapshot.close();
+    if (holders.decrementAndGet() == 0) {
+      options.close();
+      db.releaseSnapshot(snapshot);
+      snapshot.close();
+    }
   }
 
   /** How an iterator uses the block cache. */
