@@ -19,9 +19,13 @@ final class CachedBase {
    */
   private static final int MAX_WITHOUT_WAITING = 128;
 
+  /** The same for pages, of which each costs as much as several values. */
+  static final int MAX_PAGES_WITHOUT_WAITING = 8;
+
   private final VersionStore store;
   private final View view;
   private int readWithoutWaiting;
+  private int pagesWithoutWaiting;
   private int scatteredMisses;
 
   /** The page of the last record that was not cached by itself, and its misses in a row. */
@@ -188,10 +192,8 @@ final class CachedBase {
     }
     store.cache().count(page != null);
     misses++;
-    if (page == null
-        && !memoryOnly
-        && (misses == MISSES_FOR_PAGE || (misses == 1 && readsAhead(table)))) {
-      page = readPage(table, number);
+    if (page == null && (misses == MISSES_FOR_PAGE || (misses == 1 && readsAhead(table)))) {
+      page = readPage(table, number, memoryOnly);
       cache(table, number, page);
     }
     return page != null ? page.get(recordId) : read(table, key, memoryOnly);
@@ -224,9 +226,9 @@ final class CachedBase {
     return totals.bytes() <= totals.records() * RecordPage.MAX_RECORD_BYTES;
   }
 
-  /** Null if its records are too large or too few. */
-  private RecordPage readPage(int table, long number) {
-    if (!hasSmallRecords(table)) {
+  /** Null if its records are too large or too few, or if the reader cannot afford it. */
+  private RecordPage readPage(int table, long number, boolean memoryOnly) {
+    if (!hasSmallRecords(table) || (memoryOnly && !affordsPage())) {
       return null;
     }
     RecordPage.Builder builder = new RecordPage.Builder();
@@ -234,14 +236,21 @@ final class CachedBase {
         new KeyRange(
             Tables.recordKey(RecordPage.firstOf(number)),
             Tables.recordKey(RecordPage.firstOf(number + 1)));
-    try (EntryCursor records = stored(table, ids, true)) {
+    try (EntryCursor records =
+        memoryOnly ? view.base().scanFromMemory(table, ids, false) : stored(table, ids, true)) {
       while (records.next()) {
         if (!builder.add(Tables.recordId(records.key()), records.value())) {
           return null;
         }
       }
+    } catch (WouldBlock partlyOnDisk) {
+      return null;
     }
     return builder.build();
+  }
+
+  private boolean affordsPage() {
+    return store.cache().hasRoom() && ++pagesWithoutWaiting <= MAX_PAGES_WITHOUT_WAITING;
   }
 
   /**

@@ -2,7 +2,9 @@
 package io.tapdb.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.document.WouldBlock;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -67,6 +69,20 @@ class ReadAheadTest {
     Scene scene = new Scene(1 << 22);
     assertThat(scene.fetch(0)).isEqualTo(COUNT / 64);
     assertThat(scene.fetch(1)).isEqualTo(2);
+  }
+
+  @Test
+  void aReaderThatMustNotWaitReadsAFewPagesFromTheMemoryOfTheStore() throws IOException {
+    Scene scene = new Scene(1 << 22);
+    try (Snapshot snapshot = scene.store.open().memoryOnly()) {
+      // two misses first; this store answers only those without waiting
+      assertThat(snapshot.record(RECORDS, COUNT + 64)).isNull();
+      assertThat(snapshot.record(RECORDS, COUNT + 128)).isNull();
+      for (long id = 0; id < CachedBase.MAX_PAGES_WITHOUT_WAITING * 64; id++) {
+        assertThat(snapshot.record(RECORDS, id)).isEqualTo(scene.now.get(id));
+      }
+      assertThatThrownBy(() -> snapshot.record(RECORDS, COUNT - 1)).isSameAs(WouldBlock.INSTANCE);
+    }
   }
 
   @Test
