@@ -267,21 +267,24 @@ final class StartCommand implements Callable<Integer> {
         bindAddress(file.get("bind_ip")),
         number("--oplogSize", oplogSize, file.get("oplogSize"), 0, 1L << 30),
         retentionHours(file.get("oplogMinRetentionHours")),
-        cacheMegabytes(file),
+        cacheMegabytes(file, engine),
         engine,
         logFile == null ? null : Path.of(logFile),
         set,
         SecurityFlags.options(spec, file));
   }
 
-  private long cacheMegabytes(Map<String, String> file) {
+  private long cacheMegabytes(Map<String, String> file, String engine) {
     MemoryPlan plan = MemoryPlan.ofProcess();
     Optional<String> objection = plan.objection(choose(memory, file.get("memoryMB"), null));
     if (objection.isPresent()) {
       throw new ParameterException(spec.commandLine(), objection.get());
     }
     long given = number("--cacheSizeMB", cacheSize, file.get("cacheSizeMB"), 0, 1L << 20);
-    return given > 0 ? given : plan.cacheMegabytes();
+    if (given > 0) {
+      return given;
+    }
+    return engine.equals(ServerOptions.MEMORY) ? plan.cacheMegabytes() : plan.blockCacheMegabytes();
   }
 
   private Rotation rotation(String fromFile) {

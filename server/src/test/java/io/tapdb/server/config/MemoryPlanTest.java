@@ -61,6 +61,12 @@ class MemoryPlanTest {
     assertThat(run(script, own, users)).isEqualTo(small ? own + " -XX:MaxNewSize=64m" : own);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 0", "108, 108", "359, 256", "939, 469"})
+  void theBlockCacheLeavesHalfOfALargePartToThePageCache(long part, long blockCache) {
+    assertThat(new MemoryPlan("3072", 3072, part).blockCacheMegabytes()).isEqualTo(blockCache);
+  }
+
   @Test
   void theSerialCollectorGetsNoHugeHeap() throws Exception {
     assertThat(run("processors=2; divide_memory 48000; echo $heap")).isEqualTo("4096");
