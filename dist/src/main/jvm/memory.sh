@@ -95,3 +95,12 @@ with_small_young_generation() {
     flags+=(-XX:MaxNewSize=64m)
   return 0
 }
+
+# Lets the serial collector return to the system what a full collection has freed: see HeapTrim. That of Java 21 would
+# collect again whenever the heap has to grow. The JVM refuses ratios that contradict each other, so the user's stand alone.
+with_shrinking_heap() {
+  local all="${flags[*]} ${TAPDB_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+  ((java_version >= 25)) && [[ $all == *+UseSerialGC* && $all != *HeapFreeRatio* ]] &&
+    flags+=(-XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps)
+  return 0
+}

@@ -301,6 +301,7 @@ run_command() {
         exit 2
       }
       with_small_young_generation
+      with_shrinking_heap
       with_natives "$current"
       with_archive node
       # the signal that rotates the log would end a JVM that has not yet installed its handler

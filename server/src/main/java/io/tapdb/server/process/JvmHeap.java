@@ -14,6 +14,7 @@ import java.lang.management.MemoryUsage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,10 @@ import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
-/** The heap of this JVM, whose collections it reports to a backstop. Belongs to one thread. */
+/**
+ * The heap of this JVM. Reports its collections to a backstop, and trims it if the collector is the
+ * serial one. Belongs to one thread.
+ */
 final class JvmHeap implements Heap {
   private static final String FULL = "end of major GC";
 
@@ -30,6 +34,12 @@ final class JvmHeap implements Heap {
   private static final List<String> COLLECTIONS =
       List.of(FULL, "end of minor GC", "end of GC cycle");
 
+  private static final String SERIAL_OLD = "Tenured Gen";
+  private static final String SERIAL_FULL = "MarkSweepCompact";
+  private static final long TRIM_CHECK_MILLIS = 1000;
+
+  private final HeapTrim trim = new HeapTrim();
+  private final long startNanos = System.nanoTime();
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class);
   private final List<MemoryPoolMXBean> pools =
@@ -54,14 +64,16 @@ final class JvmHeap implements Heap {
     }
     try {
       while (true) {
-        Notification next =
-            backstop.wantsSamples()
-                ? notifications.poll(Backstop.SAMPLE_MILLIS, TimeUnit.MILLISECONDS)
-                : notifications.take();
+        long wait = backstop.wantsSamples() ? Backstop.SAMPLE_MILLIS : TRIM_CHECK_MILLIS;
+        Notification next = notifications.poll(wait, TimeUnit.MILLISECONDS);
         if (next != null && next.getUserData() instanceof CompositeData data) {
           report(GarbageCollectionNotificationInfo.from(data), backstop);
         }
         backstop.sample();
+        long uptime = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        if (serialOld().filter(old -> trim.isDue(old, uptime)).isPresent()) {
+          backstop.collected(collect(), true);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -72,6 +84,24 @@ final class JvmHeap implements Heap {
   private static boolean mayCollect() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     return vm != null && !Boolean.parseBoolean(vm.getVMOption("DisableExplicitGC").getValue());
+  }
+
+  /** Empty with another collector. */
+  Optional<HeapTrim.Old> serialOld() {
+    long paused =
+        collectors.stream()
+            .filter(each -> each.getName().equals(SERIAL_FULL))
+            .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+            .sum();
+    return pools.stream()
+        .filter(pool -> pool.getName().equals(SERIAL_OLD))
+        .findAny()
+        .map(
+            pool -> {
+              MemoryUsage now = pool.getUsage();
+              long live = pool.getCollectionUsage().getUsed();
+              return new HeapTrim.Old(now.getInit(), live, now.getUsed(), paused);
+            });
   }
 
   private void report(GarbageCollectionNotificationInfo done, Backstop backstop) {

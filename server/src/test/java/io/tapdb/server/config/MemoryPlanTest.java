@@ -62,6 +62,22 @@ class MemoryPlanTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "25, -XX:+UseSerialGC, '', true",
+    "25, -Xmx2g, -XX:+UseSerialGC, true",
+    "21, -XX:+UseSerialGC, '', false",
+    "25, -XX:+UseSerialGC, -XX:MinHeapFreeRatio=50, false",
+    "25, -Xmx2g, '', false"
+  })
+  void theHeapOfTheSerialCollectorShrinks(String java, String own, String users, boolean shrinks)
+      throws Exception {
+    String script =
+        "flags=($1); TAPDB_JAVA_OPTS=$2; java_version=$3; with_shrinking_heap; echo ${flags[*]}";
+    assertThat(run(script, own, users, java))
+        .isEqualTo(shrinks ? own + " -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps" : own);
+  }
+
+  @ParameterizedTest
   @CsvSource({"0, 0", "108, 108", "359, 256", "939, 469"})
   void theBlockCacheLeavesHalfOfALargePartToThePageCache(long part, long blockCache) {
     assertThat(new MemoryPlan("3072", 3072, part).blockCacheMegabytes()).isEqualTo(blockCache);

@@ -14,4 +14,15 @@ class JvmHeapTest {
     long left = heap.collect();
     assertThat(left).isBetween((long) live.length, heap.maxBytes());
   }
+
+  /** The tests run with the serial collector, whose parts are found by their names. */
+  @Test
+  void aCollectionShowsInTheOldGeneration() {
+    JvmHeap heap = new JvmHeap();
+    long pausedBefore = heap.serialOld().orElseThrow().pausedMillis();
+    heap.collect();
+    HeapTrim.Old old = heap.serialOld().orElseThrow();
+    assertThat(old.liveBytes()).isBetween((long) live.length, old.usedBytes());
+    assertThat(old.pausedMillis()).isGreaterThan(pausedBefore);
+  }
 }
