@@ -71,7 +71,7 @@ count_processors() {
 
 # Sets flags for any process.
 common_flags() {
-  flags=(-Xshare:auto -Xlog:disable -XX:-UsePerfData -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8)
+  flags=(-Xlog:disable -XX:-UsePerfData -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8)
   ((java_version >= 23)) && flags+=(--sun-misc-unsafe-memory-access=allow)
   # with compact headers, these versions miscompile some byte array copies (JDK-8380060); some builds enable them
   ((java_version == 25 || java_version == 26)) && flags+=(-XX:-UseCompactObjectHeaders)
@@ -95,8 +95,8 @@ has_huge_pages() {
 
 # Sets flags for a node. A twelfth of the memory is heap and a twenty-fourth the block cache, so three members of
 # a set leave more than half of the machine free. With few processors, a concurrent collector costs more than the
-# pauses of the serial one. That one fills the whole heap before it collects, so it gets half as much: touching
-# memory for the first time costs more than collecting it.
+# pauses of the serial one. Under load that one fills the whole heap before it collects, so it gets half as much:
+# touching memory for the first time costs more than collecting it.
 node_flags() {
   local line heap
   common_flags
