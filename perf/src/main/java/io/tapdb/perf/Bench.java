@@ -9,6 +9,7 @@ import io.tapdb.perf.console.ConsoleBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
+import io.tapdb.perf.mongodb.ChartCommand;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.query.GrowthBenchmark;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     subcommands = {
       MongoDbBenchmark.class,
+      ChartCommand.class,
       FloorBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,
