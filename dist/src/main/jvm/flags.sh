@@ -71,7 +71,7 @@ count_processors() {
 
 # Sets flags for any process.
 common_flags() {
-  flags=(-Xlog:disable -XX:-UsePerfData -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8)
+  flags=(-Xshare:auto -Xlog:disable -XX:-UsePerfData -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8)
   ((java_version >= 23)) && flags+=(--sun-misc-unsafe-memory-access=allow)
   # with compact headers, these versions miscompile some byte array copies (JDK-8380060); some builds enable them
   ((java_version == 25 || java_version == 26)) && flags+=(-XX:-UseCompactObjectHeaders)

@@ -7,8 +7,6 @@
 #   java_home     the Java runtime, and java_version its feature version
 #   launcher      the script that starts further nodes
 
-# shellcheck source=dist/src/main/jvm/archives.sh
-source "${BASH_SOURCE[0]%/*}/archives.sh"
 # shellcheck source=dist/src/main/jvm/locale.sh
 source "${BASH_SOURCE[0]%/*}/locale.sh"
 # shellcheck source=dist/src/main/jvm/memory.sh
@@ -75,7 +73,7 @@ Usage: tapdb COMMAND [OPTION]...     (see tapdb COMMAND --help for the options)
 TEXT
 }
 
-# --- the class path ---
+# --- the class path and archives of classes ---
 
 # Sets class_path from the directory of a build. The tools use that of a node, so none of them can lack a library.
 class_path() {
@@ -102,6 +100,103 @@ unpack_natives() {
 with_natives() {
   [[ -d $1/native ]] && flags+=("-Djava.library.path=$1/native")
   return 0
+}
+
+# Adds the class data sharing (CDS) archive for this Java version, if there is one.
+with_archive() {
+  local archive=$current/$1-$java_version.jsa
+  [[ -f $archive ]] && flags+=("-XX:SharedArchiveFile=$archive")
+  return 0
+}
+
+# Typical shell commands, so that their classes are in the archive.
+# shellcheck disable=SC2016 # operators of the database
+readonly rehearsal='
+if (!db.hello().setName) rs.initiate({_id: "rehearsal", members: [{_id: 0, host: self}]});
+for (let tries = 600; tries > 0 && !db.hello().isWritablePrimary; tries--) sleep(100);
+db.c.drop();
+db.c.insertMany([{_id: 1, n: NumberLong(1)}, {_id: ObjectId(), d: ISODate()}]);
+db.c.updateOne({_id: 1}, {$set: {n: 2}});
+db.c.find({_id: 1}).sort({n: 1}).toArray();
+db.c.aggregate([{$group: {_id: null, n: {$sum: 1}}}]).toArray();
+print(db.c.countDocuments());
+db.c.find()'
+
+# Starts the node whose classes are archived, and sets its port when it accepts connections. It is a member of a set,
+# which loads a fifth more classes than a standalone node.
+start_rehearsal() {
+  local directory=$1 line tries=600
+  class_path "$directory"
+  node_flags
+  with_natives "$directory"
+  TAPDB_MEMBERS='' "$java_home/bin/java" "${flags[@]}" -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$directory/recording/node" \
+    -cp "$class_path" io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
+    </dev/null >"$directory/node.log" 2>&1 9>&- &
+  node=$!
+  port=
+  until [[ -n $port ]] || ((tries-- == 0)) || ! kill -0 "$node" 2>/dev/null; do
+    sleep 0.1
+    line=$(grep 'Waiting for connections' "$directory/node.log" || true)
+    [[ $line =~ \"port\":\ *([0-9]+) ]] && port=${BASH_REMATCH[1]}
+  done
+  [[ -n $port ]]
+}
+
+# Runs the shell whose classes are archived against that node. A busy machine may need a minute.
+rehearse_shell() {
+  local directory=$1 uri="tapdb://127.0.0.1:$port/test?serverSelectionTimeoutMS=60000"
+  class_path "$directory"
+  tool_flags
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/tools" -cp "$class_path" \
+    io.tapdb.shell.Main shell "$uri" --quiet --json --eval "const self = '127.0.0.1:$port'; $rehearsal" \
+    </dev/null >"$directory/tools.log" 2>&1 9>&- &
+  tool=$!
+  wait "$tool"
+}
+
+# The same for a backup of that node.
+rehearse_backup() {
+  local directory=$1
+  class_path "$directory"
+  backup_tool_flags
+  with_natives "$directory"
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/backup" -cp "$class_path" \
+    io.tapdb.tools.Main backup "tapdb://127.0.0.1:$port" --dir "$directory/recording/copy" \
+    </dev/null >>"$directory/tools.log" 2>&1 9>&- &
+  tool=$!
+  wait "$tool"
+}
+
+# The same for MongoDB's driver.
+rehearse_migration() {
+  local directory=$1
+  class_path "$directory"
+  migration_flags
+  "$java_home/bin/java" "${flags[@]}" "-XX:ArchiveClassesAtExit=$directory/recording/migrate" -cp "$class_path" \
+    io.tapdb.tools.Main migrate check --from "mongodb://127.0.0.1:$port" --json \
+    </dev/null >>"$directory/tools.log" 2>&1 9>&- &
+  tool=$!
+  wait "$tool"
+}
+
+# Creates archives of the classes that a node and the tools load in a directory with jars. They only speed up starts;
+# without them, this fails.
+archive_classes() {
+  local directory=$1 node='' tool='' port='' name status=0
+  rm -rf "$directory/recording"
+  mkdir "$directory/recording"
+  if start_rehearsal "$directory"; then
+    rehearse_shell "$directory" || rehearse_shell "$directory" || rm -f "$directory/recording/tools"
+    rehearse_backup "$directory" || rm -f "$directory/recording/backup"
+    rehearse_migration "$directory" || rm -f "$directory/recording/migrate"
+  fi
+  kill "$node" 2>/dev/null || true
+  wait "$node" || true
+  for name in node tools backup migrate; do
+    mv "$directory/recording/$name" "$directory/$name-$java_version.jsa" 2>/dev/null || status=1
+  done
+  rm -rf "$directory/recording"
+  return $status
 }
 
 # --- processes ---
@@ -208,7 +303,7 @@ run_command() {
       with_small_young_generation
       with_shrinking_heap
       with_natives "$current"
-      with_training || with_archive node
+      with_archive node
       # the signal that rotates the log would end a JVM that has not yet installed its handler
       trap '' USR1
       become_node -cp "$class_path" io.tapdb.server.Main "$@"

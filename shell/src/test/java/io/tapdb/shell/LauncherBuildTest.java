@@ -37,14 +37,12 @@ class LauncherBuildTest {
   private static final String JAVA =
       """
       #!/bin/bash
-      for each; do [[ $each =~ ^-XX:(ArchiveClassesAtExit|AOTCacheOutput)= ]] && archive=${each#*=}; done
-      if [[ $* == *training.Training* ]]; then
-        exit "${TRAINING:-0}"
-      elif [[ -z $archive ]]; then
+      for each; do [[ $each == -XX:ArchiveClassesAtExit=* ]] && archive=${each#*=}; done
+      if [[ -z $archive ]]; then
         echo "$@"
       elif [[ $* == *server.Main* ]]; then
-        touch "$archive"
         echo '{"msg": "Waiting for connections", "attr": {"port": 1}}'
+        touch "$archive"
         exec tail -f /dev/null
       else
         touch "$archive"
@@ -97,8 +95,7 @@ class LauncherBuildTest {
             .replaceAll(" (/usr/|/opt/|/Library/)", " /none$1");
     program(root.resolve("tapdb"), script);
     Path flags = Files.createDirectories(root.resolve("dist/src/main/jvm"));
-    for (String file :
-        List.of("archives.sh", "flags.sh", "run.sh", "locale.sh", "memory.sh", "modules.flags")) {
+    for (String file : List.of("flags.sh", "run.sh", "locale.sh", "memory.sh", "modules.flags")) {
       Files.copy(PROJECT.resolve("dist/src/main/jvm").resolve(file), flags.resolve(file));
     }
     Files.writeString(root.resolve("pom.xml"), "<version>1.0</version>\n");
@@ -259,32 +256,6 @@ class LauncherBuildTest {
     assertThat(run.err()).contains("warning: that failed, so they start more slowly");
     assertThat(run.out()).contains("io.tapdb.shell.Main").doesNotContain("SharedArchiveFile");
     assertThat(run.code()).isZero();
-  }
-
-  private void startNodesWithJava25() throws IOException {
-    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25\"\n");
-    arguments = List.of("start");
-  }
-
-  @Test
-  void aNodeStartsFromItsTrainingUnlessTheUserTunesTheJvm() throws Exception {
-    startNodesWithJava25();
-
-    assertThat(run("TAPDB_JAVA_OPTS=-Xmx1g -Dsome=thing").out())
-        .contains("-XX:AOTCache=")
-        .doesNotContain("SharedArchiveFile", "-Xshare");
-    assertThat(run("TAPDB_JAVA_OPTS=", "JAVA_TOOL_OPTIONS=-Xmx1g\n-Xshare:off").out())
-        .contains("-XX:SharedArchiveFile=")
-        .doesNotContain("AOTCache");
-  }
-
-  @Test
-  void aTrainingThatFailsIsNotUsed() throws Exception {
-    startNodesWithJava25();
-    Run run = run("TRAINING=1", "TAPDB_JAVA_OPTS=");
-
-    assertThat(run.err()).contains("warning: that failed, so they start more slowly");
-    assertThat(run.out()).contains("-XX:SharedArchiveFile=").doesNotContain("AOTCache");
   }
 
   /** The end of its output means that no process of the build is left. */

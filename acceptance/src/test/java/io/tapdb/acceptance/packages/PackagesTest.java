@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,19 +48,6 @@ class PackagesTest {
         assertThat(page.resolveSibling(link.group(1))).as("a link of %s", page).exists();
       }
     }
-  }
-
-  /**
-   * The JVM ignores without a word a cache that does not fit the runtime, the jars or its flags.
-   */
-  @Test
-  @EnabledForJreRange(minVersion = 25)
-  void aNodeStartsFromItsTraining(Packages packages) throws Exception {
-    ProcessBuilder start =
-        new ProcessBuilder(packages.unpacked() + "/bin/tapdb", "start", "--help");
-    start.environment().put("TAPDB_JAVA_OPTS", "-Xlog:aot");
-
-    assertThat(Run.of(start).succeeded()).contains("Using AOT-linked classes: true");
   }
 
   @Test
