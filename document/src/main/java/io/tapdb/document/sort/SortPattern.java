@@ -186,8 +186,7 @@ public final class SortPattern {
    */
   Predicate<Doc> certainlyAfter(Doc document) {
     Part first = parts.getFirst();
-    // with more parts, a document may have parallel arrays, which is an error
-    if (readsMetadata || isComputed() || parts.size() > 2 || first.path().size() > 1) {
+    if (readsMetadata || isComputed() || first.path().size() > 1) {
       return any -> false;
     }
     String name = first.path().part(0);
@@ -196,10 +195,36 @@ public final class SortPattern {
       return any -> false;
     }
     return other -> {
-      Value value = other.get(name);
+      // with more parts, a document may have parallel arrays, which is an error
+      Value value = parts.size() > 2 ? unlessNested(other, name) : other.get(name);
       int order = value.type() == bound.type() ? BsonOrder.compare(value, bound) : 0;
       return first.descending() ? order < 0 : order > 0;
     };
+  }
+
+  /** The value of a field; missing if a path of this pattern may lead to an array. */
+  private Value unlessNested(Doc document, String name) {
+    Value value = Value.MISSING;
+    FieldCursor field = document.fields();
+    while (field.next()) {
+      boolean nested = field.type() == BsonTypes.ARRAY || field.type() == BsonTypes.DOCUMENT;
+      if (nested && startsAPath(field)) {
+        return Value.MISSING;
+      }
+      if (value.isMissing() && field.nameIs(name)) {
+        value = field.value();
+      }
+    }
+    return value;
+  }
+
+  private boolean startsAPath(FieldCursor field) {
+    for (Part part : parts) {
+      if (field.nameIs(part.path().first())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a part is metadata instead of a field. */

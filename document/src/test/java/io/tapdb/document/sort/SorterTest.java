@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,16 @@ class SorterTest {
       }
     }
     assertThat(rejected).isGreaterThan(20);
+  }
+
+  @Test
+  void theQuickTestOfManyFieldsLeavesWhatMayHaveParallelArraysToTheKey() {
+    Predicate<Doc> after =
+        SortPattern.parse(doc("{a: 1, 'b.x': 1, 'b.y': 1, c: 1}")).certainlyAfter(doc("{a: 1}"));
+    assertThat(after)
+        .accepts(doc("{b: 1, a: 2, c: 'x'}"), doc("{a: 2, d: [1], e: {x: [1]}}"))
+        .rejects(doc("{a: 1}"), doc("{a: 0, a: 2}"), doc("{c: 2}"))
+        .rejects(doc("{a: 2, b: [1], c: [2]}"), doc("{a: 2, b: {x: [1], y: [2]}}"));
   }
 
   @Test

@@ -32,9 +32,10 @@ final class DistinctValues implements AutoCloseable {
 
   void add(Value value) {
     byte[] key = collation.keyOf(value);
-    if (values.containsKey(key)) {
-      return;
-    }
+    values.computeIfAbsent(key, absent -> admit(key, value));
+  }
+
+  private Value admit(byte[] key, Value value) {
     // the type, the position as a name, and its end
     arrayBytes += value.length() + 2 + Integer.toString(values.size()).length();
     if (arrayBytes > MAX_BYTES) {
@@ -42,7 +43,7 @@ final class DistinctValues implements AutoCloseable {
     }
     keyBytes += key.length + OVERHEAD;
     claim.resize(keyBytes + 2 * arrayBytes);
-    values.put(key, value.detached());
+    return value.detached();
   }
 
   Value toArray() {
