@@ -2,6 +2,7 @@
 package io.tapdb.engine.store.io;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.rocksdb.CompressionType;
@@ -14,6 +15,9 @@ import org.rocksdb.SstFileWriter;
 final class SstWriter implements AutoCloseable {
   private static final int BUFFER_BYTES = 16 << 10;
 
+  /** RocksDB writes a file in such pieces. All but the last stay in the page cache. */
+  private static final long PIECE_BYTES = 256 << 10;
+
   /** RocksDB reads entries off the heap in place, whereas it would copy an array first. */
   private final ByteBuffer keyBuffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
@@ -21,8 +25,9 @@ final class SstWriter implements AutoCloseable {
   private final Options options;
   private final Supplier<String> names;
   private final List<String> written;
-  private final EnvOptions environment = new EnvOptions();
+  private final EnvOptions environment = new EnvOptions().setWritableFileMaxBufferSize(PIECE_BYTES);
   private SstFileWriter writer;
+  private KeptPages pages;
 
   /** The options of a file that is not compressed, while one is written. */
   private Options plain;
@@ -64,6 +69,7 @@ final class SstWriter implements AutoCloseable {
       String name = names.get();
       written.add(name);
       writer = new SstFileWriter(environment, plain == null ? options : plain);
+      pages = new KeptPages(Path.of(name));
       writer.open(name);
     }
     if (value == null) {
@@ -73,12 +79,19 @@ final class SstWriter implements AutoCloseable {
     } else {
       writer.put(keyBuffer.clear().put(key).flip(), valueBuffer.clear().put(value).flip());
     }
+    long before = bytes;
     bytes += key.length + (value == null ? 0 : value.length);
+    if (bytes / PIECE_BYTES > before / PIECE_BYTES) {
+      pages.extend();
+    }
   }
 
   /** Ends and fsyncs the current file, if there is one; the next entry begins another. */
   void endFile() throws RocksDBException {
     if (writer != null) {
+      if (bytes > PIECE_BYTES) {
+        pages.extend();
+      }
       writer.finish();
       lastHasShrunk = writer.fileSize() <= bytes - bytes / 8;
       closeFile();
@@ -101,6 +114,7 @@ final class SstWriter implements AutoCloseable {
     if (writer != null) {
       writer.close();
       writer = null;
+      pages.close();
     }
     if (plain != null) {
       plain.close();
