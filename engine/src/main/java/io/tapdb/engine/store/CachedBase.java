@@ -22,6 +22,9 @@ final class CachedBase {
   /** The same for pages, of which each costs as much as several values. */
   static final int MAX_PAGES_WITHOUT_WAITING = 8;
 
+  /** Of a collection so many times the size of the store's cache, few blocks are read twice. */
+  private static final int UNCACHED_FACTOR = 4;
+
   private final VersionStore store;
   private final View view;
   private int readWithoutWaiting;
@@ -101,7 +104,7 @@ final class CachedBase {
   }
 
   private static boolean hasKeyPages(int table) {
-    return Tables.kind(table) == Tables.RANGE
+    return Tables.kind(table) != Tables.RECORDS
         && !Tables.isInMemory(table)
         && !Tables.isSeriesOrder(table);
   }
@@ -196,7 +199,24 @@ final class CachedBase {
       page = readPage(table, number, memoryOnly);
       cache(table, number, page);
     }
-    return page != null ? page.get(recordId) : read(table, key, memoryOnly);
+    return page != null ? page.get(recordId) : readRecord(table, key, memoryOnly);
+  }
+
+  /**
+   * The popular records of a large collection are cached here, without the rest of their blocks.
+   */
+  private byte[] readRecord(int table, byte[] key, boolean memoryOnly) {
+    if (store.published(table).bytes() / UNCACHED_FACTOR <= view.base().cacheBytes()) {
+      return read(table, key, memoryOnly);
+    }
+    if (memoryOnly) {
+      throw WouldBlock.INSTANCE;
+    }
+    byte[] value = view.base().getOnce(table, key);
+    if (value != null) {
+      fill(table, key, value);
+    }
+    return value;
   }
 
   private byte[] measurement(int table, long recordId, boolean memoryOnly) {

@@ -14,21 +14,25 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scans of an index through cached pages, compared with a sorted map. */
 class KeyPagesTest {
   private static final int INDEX = Tables.id(20, Tables.RANGE);
   private static final int NEIGHBOUR = Tables.id(21, Tables.RANGE);
+  private static final int IDS = Tables.id(22, Tables.POINT);
   private static final int KEYS = 1500;
   private static final StoreSettings ROOMY =
       new StoreSettings(1 << 24, 1 << 25, 1 << 26, 1 << 26, 1000);
 
-  private record Open(Snapshot snapshot, NavigableMap<Integer, byte[]> state) {}
+  private record Open(int table, Snapshot snapshot, NavigableMap<Integer, byte[]> state) {}
 
   private static final class Scene {
     final CaffeineCache cache;
     final VersionStore store;
     final NavigableMap<Integer, byte[]> now = new TreeMap<>();
+    int table = INDEX;
     private long entry;
 
     Scene(long cacheBytes) {
@@ -41,7 +45,7 @@ class KeyPagesTest {
       OpTime at = new OpTime(++entry, 1);
       byte[] value = length < 0 ? null : ByteBuffer.allocate(8 + length).putLong(entry).array();
       for (int number = from; number < to; number++) {
-        store.put(INDEX, key(number), at, value);
+        store.put(table, key(number), at, value);
         store.put(NEIGHBOUR, key(number + 1), at, new byte[1]);
         now.compute(number, (key, before) -> value);
       }
@@ -82,6 +86,7 @@ class KeyPagesTest {
 
   private static void live(RandomGenerator random) throws IOException {
     Scene scene = new Scene(random.nextInt(3) == 0 ? 20_000 : 1 << 22);
+    scene.table = random.nextBoolean() ? INDEX : IDS;
     List<Open> open = new ArrayList<>();
     for (int step = 0; step < 200; step++) {
       int from = random.nextInt(KEYS);
@@ -90,7 +95,7 @@ class KeyPagesTest {
         case 0 -> scene.write(from, to, to == from + 1 ? random.nextInt(20_000) : 0);
         case 1 -> scene.write(from, to, random.nextBoolean() ? -1 : 5);
         case 2 -> scene.flush();
-        case 3, 4 -> open.add(new Open(scene.store.open(), new TreeMap<>(scene.now)));
+        case 3, 4 -> open.add(new Open(scene.table, scene.store.open(), new TreeMap<>(scene.now)));
         case 5 -> scene.count(NEIGHBOUR, random.nextBoolean());
         default -> scan(open.get(Math.max(0, open.size() - 1 - random.nextInt(7) / 3)), random);
       }
@@ -106,7 +111,7 @@ class KeyPagesTest {
     KeyRange range = new KeyRange(low < 0 ? null : key(low), high == 2 * KEYS ? null : key(high));
     int steps = random.nextBoolean() ? Integer.MAX_VALUE : random.nextInt(300);
     int seekEvery = random.nextBoolean() ? 3 : 300;
-    try (EntryCursor cursor = open.snapshot().scanAndCache(INDEX, range, reverse)) {
+    try (EntryCursor cursor = open.snapshot().scanAndCache(open.table(), range, reverse)) {
       for (int step = 0; step < steps; step++) {
         NavigableMap<Integer, byte[]> rest = open.state().subMap(low, true, high, false);
         Map.Entry<Integer, byte[]> next = reverse ? rest.lastEntry() : rest.firstEntry();
@@ -129,20 +134,22 @@ class KeyPagesTest {
     }
   }
 
-  @Test
-  void aFlushRemovesOnlyThePagesThatItChanges() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFlushRemovesOnlyThePagesThatItChanges(boolean ofIds) throws IOException {
     Scene scene = new Scene(1 << 20);
+    scene.table = ofIds ? IDS : INDEX;
     scene.write(0, 1000, 0);
     scene.flush();
-    assertThat(scene.count(INDEX, false)).isEqualTo(1000);
+    assertThat(scene.count(scene.table, false)).isEqualTo(1000);
     assertThat(scene.pages()).isEqualTo(4);
-    assertThat(scene.count(INDEX, true)).isEqualTo(1000);
+    assertThat(scene.count(scene.table, true)).isEqualTo(1000);
     assertThat(scene.pages()).isEqualTo(4);
     scene.write(300, 301, -1);
     scene.write(5000, 5001, 0);
     scene.flush();
     assertThat(scene.pages()).isEqualTo(2);
-    assertThat(scene.count(INDEX, true)).isEqualTo(1000);
+    assertThat(scene.count(scene.table, true)).isEqualTo(1000);
     assertThat(scene.pages()).isEqualTo(4);
   }
 

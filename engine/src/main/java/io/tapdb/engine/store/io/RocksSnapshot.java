@@ -48,6 +48,7 @@ final class RocksSnapshot implements StableSnapshot {
   private final RocksDB db;
   private final Snapshot snapshot;
   private final ReadOptions options;
+  private final ReadOptions once;
   private final DeadRanges dead;
   private final long cacheBytes;
 
@@ -61,6 +62,7 @@ final class RocksSnapshot implements StableSnapshot {
     this.dead = dead;
     this.cacheBytes = cacheBytes;
     this.options = new ReadOptions().setSnapshot(snapshot);
+    this.once = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
   }
 
   @Override
@@ -93,8 +95,17 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public byte[] get(int table, byte[] key) {
+    return get(options, table, key);
+  }
+
+  @Override
+  public byte[] getOnce(int table, byte[] key) {
+    return get(once, table, key);
+  }
+
+  private byte[] get(ReadOptions how, int table, byte[] key) {
     try {
-      return db.get(options, RocksKeys.key(table, key));
+      return db.get(how, RocksKeys.key(table, key));
     } catch (RocksDBException failure) {
       throw new StoreDamagedException(failure);
     }
@@ -180,6 +191,7 @@ final class RocksSnapshot implements StableSnapshot {
   public void close() {
     if (holders.decrementAndGet() == 0) {
       options.close();
+      once.close();
       db.releaseSnapshot(snapshot);
       snapshot.close();
     }
