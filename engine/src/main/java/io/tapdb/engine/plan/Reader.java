@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SeriesCursor;
+import io.tapdb.engine.store.Snapshot;
 import java.util.function.Supplier;
 
 /**
@@ -172,13 +173,17 @@ public class Reader implements AutoCloseable {
   public byte[] get(int table, byte[] key) {
     number();
     checkIndex(table);
-    return view.snapshot().get(table, key);
+    Snapshot snapshot = view.snapshot();
+    return snapshot.prepareSeek(table, key, collection.recordTable())
+        ? snapshot.idEntry(table, key, collection.recordTable())
+        : snapshot.get(table, key);
   }
 
   /** The same for one of many keys of the index on {@code _id}. */
   byte[] idEntry(int table, byte[] key) {
     number();
     checkIndex(table);
+    view.snapshot().prepareSeek(table, key, collection.recordTable());
     return view.snapshot().idEntry(table, key, collection.recordTable());
   }
 
@@ -187,6 +192,10 @@ public class Reader implements AutoCloseable {
     number();
     if (table != collection.recordTable()) {
       checkIndex(table);
+      byte[] start = reverse ? range.high() : range.low();
+      if (start != null) {
+        view.snapshot().prepareSeek(table, start, collection.recordTable());
+      }
     }
     hold(CURSOR_BYTES);
     EntryCursor cursor = view.snapshot().scanAndCache(table, range, reverse);

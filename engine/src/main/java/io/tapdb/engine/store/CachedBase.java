@@ -2,7 +2,6 @@
 package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
-import java.util.Arrays;
 
 /**
  * The stable store of one view, read through the cache. The cache holds single values, {@link
@@ -56,6 +55,7 @@ final class CachedBase {
     RecordCache cache = store.cache();
     for (int table : flushed.tables()) {
       int keyPages = store.keyPages().refresh(table, flushed);
+      store.keysAhead().lost(keyPages);
       if (Tables.kind(table) == Tables.POINT) {
         store.readAhead().lost(keyPages);
       }
@@ -139,8 +139,7 @@ final class CachedBase {
     if (!isCacheable(table)) {
       return get(table, key, memoryOnly);
     }
-    KeyRange rest = new KeyRange(key, null);
-    KeyPages.Page keys = store.keyPages().atStartOf(table, rest, false, view.flush());
+    KeyPages.Page keys = pageOfKey(table, key);
     byte[] cached = keys == null ? valid(store.cache().get(table, key)) : keys.entries().get(key);
     store.cache().count(keys != null || cached != null);
     if (keys != null || cached != null) {
@@ -151,18 +150,55 @@ final class CachedBase {
         : readWithPage(table, key);
   }
 
-  private byte[] readWithPage(int table, byte[] key) {
-    KeyRange gap = store.keyPages().untilNextPage(table, new KeyRange(key, null), false);
-    byte[] found = null;
-    try (EntryCursor entries = new KeyPagedScan(store, view, table, gap, false, false)) {
+  private KeyPages.Page pageOfKey(int table, byte[] key) {
+    return store.keyPages().atStartOf(table, new KeyRange(key, null), false, view.flush());
+  }
+
+  /**
+   * Prepares a seek in an index. If the records of its collection are too many for the cache, the
+   * keys may still fit, and the pages on both sides are read: forwards only, gaps would long
+   * remain.
+   *
+   * @return whether the collection is that large
+   */
+  boolean cacheKeysAround(int table, byte[] key, int recordTable, boolean memoryOnly) {
+    if (!hasKeyPages(table) || !isLarge(recordTable)) {
+      return false;
+    }
+    if (pageOfKey(table, key) == null
+        && store.currentFlush() == view.flush()
+        && store.keysAhead().paysForKeys(store.published(recordTable), store.cache())) {
+      if (memoryOnly) {
+        throw WouldBlock.INSTANCE;
+      }
+      cacheKeys(table, new KeyRange(new byte[0], key), true);
+      cacheKeys(table, new KeyRange(key, null), false);
+    }
+    return true;
+  }
+
+  /** Makes a page of the first keys of a range, unless there is one. */
+  private void cacheKeys(int table, KeyRange range, boolean reverse) {
+    KeyPages pages = store.keyPages();
+    if (range.isEmpty() || pages.atStartOf(table, range, reverse, view.flush()) != null) {
+      return;
+    }
+    KeyRange gap = pages.untilNextPage(table, range, reverse);
+    try (EntryCursor entries = new KeyPagedScan(store, view, table, gap, reverse, false)) {
       entries.whileSkipping(WouldBlock.RAISE);
-      for (int i = 0; i < KeyPagedScan.PAGE_KEYS && entries.next(); i++) {
-        found = i == 0 && Arrays.equals(entries.key(), key) ? entries.value() : found;
+      int read = 0;
+      while (read < KeyPagedScan.PAGE_KEYS && entries.next()) {
+        read++;
       }
     } catch (WouldBlock manyRemoved) {
-      return read(table, key, false);
+      // the seek that follows can be interrupted while it steps over them
     }
-    return found;
+  }
+
+  private byte[] readWithPage(int table, byte[] key) {
+    cacheKeys(table, new KeyRange(key, null), false);
+    KeyPages.Page keys = pageOfKey(table, key);
+    return keys == null ? read(table, key, false) : keys.entries().get(key);
   }
 
   private boolean readsAhead(int recordTable) {
@@ -203,20 +239,23 @@ final class CachedBase {
   }
 
   /**
-   * The popular records of a large collection are cached here, without the rest of their blocks.
+   * Most records of a large collection would leave the caches before they are read again, so only a
+   * second miss fills them. That also brings back the store's index and filter blocks.
    */
   private byte[] readRecord(int table, byte[] key, boolean memoryOnly) {
-    if (store.published(table).bytes() / UNCACHED_FACTOR <= view.base().cacheBytes()) {
+    if (!isLarge(table)) {
       return read(table, key, memoryOnly);
     }
     if (memoryOnly) {
       throw WouldBlock.INSTANCE;
     }
-    byte[] value = view.base().getOnce(table, key);
-    if (value != null) {
-      fill(table, key, value);
-    }
-    return value;
+    return store.cache().missesAgain(table, key)
+        ? read(table, key, false)
+        : view.base().getOnce(table, key);
+  }
+
+  private boolean isLarge(int recordTable) {
+    return store.published(recordTable).bytes() / UNCACHED_FACTOR > view.base().cacheBytes();
   }
 
   private byte[] measurement(int table, long recordId, boolean memoryOnly) {

@@ -27,6 +27,9 @@ public final class CaffeineCache implements RecordCache {
    */
   private static final int CHEAP_SAMPLE = 32;
 
+  /** It remembers about as many misses as it could hold records of this size. */
+  private static final int BYTES_PER_MISS = 1024;
+
   private static final int TABLE_SLOTS = 4093;
 
   /** It shrinks by so much at a time, since readers that fill it may wait for an eviction. */
@@ -36,6 +39,7 @@ public final class CaffeineCache implements RecordCache {
 
   private final Cache<Key, Cached> cache;
   private final long fullBytes;
+  private final RecentMisses misses;
   private final StatsCounter counter = new ConcurrentStatsCounter();
 
   /** Not 0 in the slot of each table that was ever filled; tables may share a slot. */
@@ -113,6 +117,7 @@ public final class CaffeineCache implements RecordCache {
   public CaffeineCache(long maxBytes) {
     this.fullBytes = maxBytes;
     this.maxBytes = maxBytes;
+    this.misses = new RecentMisses(Math.clamp(maxBytes / BYTES_PER_MISS, 1, 1 << 23));
     this.cache =
         Caffeine.newBuilder()
             .maximumWeight(maxBytes)
@@ -156,6 +161,11 @@ public final class CaffeineCache implements RecordCache {
   @Override
   public boolean wantsCheapValue() {
     return !hasEvicted || ++cheapValues % CHEAP_SAMPLE == 0;
+  }
+
+  @Override
+  public boolean missesAgain(int table, byte[] key) {
+    return misses.repeats(Key.of(table, key).hashCode());
   }
 
   @Override

@@ -16,6 +16,9 @@ final class ReadAhead {
   /** A smaller collection is soon cached one record at a time. */
   static final int MIN_RECORDS = 4096;
 
+  /** What a key is taken to need in a page: twice as much as a number does. */
+  static final int KEY_BYTES = 64;
+
   private static final long MAX_DEBT = 1 << 18;
 
   private final AtomicLong debt = new AtomicLong();
@@ -27,8 +30,17 @@ final class ReadAhead {
 
   /** Called for a miss; if false, the caller reads a single value. */
   boolean pays(CollectionTotals collection, RecordCache cache) {
-    return collection.records() >= MIN_RECORDS
-        && collection.bytes() <= cache.maxBytes()
+    return pays(collection.records(), collection.bytes(), cache);
+  }
+
+  /** The same for the keys of one index, without the records. */
+  boolean paysForKeys(CollectionTotals collection, RecordCache cache) {
+    return pays(collection.records(), collection.records() * KEY_BYTES, cache);
+  }
+
+  private boolean pays(long records, long bytes, RecordCache cache) {
+    return records >= MIN_RECORDS
+        && bytes <= cache.maxBytes()
         && cache.hasRoom()
         && (debt.get() <= 0 || debt.getAndDecrement() <= 0);
   }

@@ -65,6 +65,11 @@ public interface RecordCache {
     return true;
   }
 
+  /** Notes that a key was not cached, and tells whether that happened recently before. */
+  default boolean missesAgain(int table, byte[] key) {
+    return true;
+  }
+
   /** Caches a value that was just read, if it is still current once the key is locked. */
   void fill(int table, byte[] key, Cached value, BooleanSupplier stillCurrent);
 

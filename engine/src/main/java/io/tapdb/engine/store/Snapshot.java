@@ -153,6 +153,16 @@ public final class Snapshot implements AutoCloseable {
     return version != null ? version.value : base.idEntry(table, key, recordTable, memoryOnly);
   }
 
+  /**
+   * Prepares a seek in an index of a collection.
+   *
+   * @return whether the collection is so large that even a single key is best looked up by {@link
+   *     #idEntry}
+   */
+  public boolean prepareSeek(int table, byte[] key, int recordTable) {
+    return base.cacheKeysAround(table, key, recordTable, memoryOnly);
+  }
+
   private Version unflushed(int table, byte[] key) {
     Version written = own == null ? null : own.find(table, key, timestamp);
     if (written != null) {

@@ -29,6 +29,7 @@ public final class VersionStore implements AutoCloseable {
   private final RecordCache cache;
   private final KeyPages keyPages;
   private final ReadAhead readAhead = new ReadAhead();
+  private final ReadAhead keysAhead = new ReadAhead();
   private final StoreSettings settings;
   private final StoreRoom room;
   private final History history;
@@ -111,6 +112,11 @@ public final class VersionStore implements AutoCloseable {
 
   ReadAhead readAhead() {
     return readAhead;
+  }
+
+  /** For the indexes of collections that do not fit into the cache. */
+  ReadAhead keysAhead() {
+    return keysAhead;
   }
 
   long currentFlush() {
