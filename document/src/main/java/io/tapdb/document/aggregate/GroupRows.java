@@ -23,12 +23,19 @@ import java.util.Map;
 sealed class GroupRows extends TransformedRows permits SeriesGroupRows {
   /** The key of a group, encoded so that equal numbers of different types have the same bytes. */
   private static final class Key implements Comparable<Key> {
+    private static final int HASH_FACTOR = 0x01000193;
+
     private final byte[] bytes;
     private final int hash;
 
     Key(byte[] bytes) {
       this.bytes = bytes;
-      this.hash = Arrays.hashCode(bytes);
+      // with the JDK's factor of 31, eight small numbers would share each hash
+      int mixed = 0;
+      for (byte each : bytes) {
+        mixed = mixed * HASH_FACTOR + each;
+      }
+      this.hash = mixed;
     }
 
     @Override

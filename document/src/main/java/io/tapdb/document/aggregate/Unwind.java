@@ -10,6 +10,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldNameTable;
@@ -132,6 +133,9 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
     private Doc row;
     private FieldCursor elements;
 
+    /** The array's field if results have nothing else; or null. */
+    private FieldCursor alone;
+
     /** The first result of a wide row, whose other fields the later results share; or null. */
     private Doc shared;
 
@@ -155,6 +159,7 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
             return unwound(elements.value());
           }
           elements = null;
+          alone = null;
           shared = null;
           changing = null;
           row = null;
@@ -168,7 +173,8 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
         if (value.isArray() && !value.doc().isEmpty()) {
           row = narrowed(row);
           memory().resize(row.length());
-          elements = path.valueIn(row).doc().fields();
+          alone = onlyField(row);
+          elements = (alone == null ? path.valueIn(row) : alone.value()).doc().fields();
           index = 0;
         } else if (value.isArray()) {
           if (preserve) {
@@ -197,6 +203,14 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
       return narrow.build();
     }
 
+    private FieldCursor onlyField(Doc of) {
+      FieldCursor first = of.fields();
+      boolean plain = path.isLast() && indexPath == null && !Metadata.isOn(of);
+      return plain && first.next() && first.elementEnd() == of.offset() + of.length() - 1
+          ? first
+          : null;
+    }
+
     private FieldNameTable topFields(Dependencies read) {
       read.paths().forEach(each -> meter.pass(each.length()));
       return read.isWhole()
@@ -207,7 +221,9 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
 
     private Doc unwound(Value element) {
       Doc result;
-      if (shared == null) {
+      if (alone != null) {
+        result = DocEdits.only(alone, element);
+      } else if (shared == null) {
         result = withElement(row, element, index);
       } else {
         result = shared.patched(withElement(changing, element, index));

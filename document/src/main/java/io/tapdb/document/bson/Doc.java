@@ -69,6 +69,11 @@ public sealed class Doc permits AnnotatedDoc, OptionsDoc, PatchedDoc {
     return Value.MISSING;
   }
 
+  /** The same, but faster for a name that is used often. */
+  public Value get(FieldName name) {
+    return name.valueIn(this);
+  }
+
   public boolean has(String name) {
     FieldCursor field = fields();
     while (field.next()) {

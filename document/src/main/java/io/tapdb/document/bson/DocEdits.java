@@ -41,6 +41,17 @@ public final class DocEdits {
         .build();
   }
 
+  /** A document of only the field at the cursor, with another value that is not missing. */
+  public static Doc only(FieldCursor field, Value value) {
+    int valueStart = 4 + 1 + field.nameLength() + 1;
+    byte[] bytes = new byte[valueStart + value.length() + 1];
+    LittleEndian.putInt(bytes, 0, bytes.length);
+    bytes[4] = value.type();
+    System.arraycopy(field.bytes(), field.nameStart(), bytes, 5, field.nameLength());
+    System.arraycopy(value.bytes(), value.offset(), bytes, valueStart, value.length());
+    return new Doc(bytes);
+  }
+
   /** Replaces the value of the field at the cursor; a missing value removes the field. */
   public void replace(FieldCursor field, Value value) {
     if (edits == values.length) {

@@ -35,6 +35,11 @@ final class PatchedDoc extends Doc {
   }
 
   @Override
+  public Value get(FieldName name) {
+    return get(name.text());
+  }
+
+  @Override
   public Doc withAtLeast(Predicate<String> wanted) {
     DocWriter writer = new DocWriter();
     FieldCursor field = base.fields();

@@ -4,6 +4,7 @@ package io.tapdb.document.expression;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldName;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 
@@ -16,11 +17,13 @@ final class FieldReference implements Expression {
 
   private final Expression base;
   private final FieldPath path;
+  private final FieldName[] names;
   private final int last;
 
   private FieldReference(Expression base, FieldPath path) {
     this.base = base;
     this.path = path;
+    this.names = path.parts().stream().map(FieldName::new).toArray(FieldName[]::new);
     this.last = path.size() - 1;
   }
 
@@ -52,7 +55,7 @@ final class FieldReference implements Expression {
   }
 
   private Value in(Doc document, int part, Variables variables) {
-    Value value = document.get(path.part(part));
+    Value value = document.get(names[part]);
     return part == last ? value : under(value, part + 1, variables);
   }
 

@@ -57,6 +57,15 @@ class PipelineTest {
   }
 
   @Test
+  void unwindOfTheOnlyFieldGivesEachElementUnderItsName() {
+    PipelineFixture fixture = new PipelineFixture();
+    String input = "[{ä: [1, 'two', {n: 3}, [4], null]}, {ä: [5], b: 6}, {ä: []}, {ä: 7}]";
+    String each = "[{ä: 1}, {ä: 'two'}, {ä: {n: 3}}, {ä: [4]}, {ä: null}, {ä: 5, b: 6}, {ä: 7}]";
+    assertThat(fixture.run("[{$unwind: '$ä'}]", input))
+        .hasToString(fixture.run("[]", each).toString());
+  }
+
+  @Test
   void stagesAreOptimized() {
     for (String[] row :
         table(

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.bson;
+
+/** A name that is looked up in many documents. Its first eight bytes are compared at once. */
+public final class FieldName {
+  private final String text;
+
+  /** The first bytes, in little-endian order. */
+  private final long head;
+
+  /** The bits of the head that are compared; none unless the name is in ASCII. */
+  private final long mask;
+
+  public FieldName(String text) {
+    this.text = text;
+    int length = text.chars().allMatch(c -> c < 128) ? Math.min(text.length(), Long.BYTES) : 0;
+    long word = 0;
+    for (int i = 0; i < length; i++) {
+      word |= (long) text.charAt(i) << (i * Byte.SIZE);
+    }
+    this.head = word;
+    this.mask = length == 0 ? 0 : -1L >>> (Long.SIZE - length * Byte.SIZE);
+  }
+
+  String text() {
+    return text;
+  }
+
+  Value valueIn(Doc document) {
+    FieldCursor field = document.fields();
+    while (field.next()) {
+      if (isOf(field)) {
+        return field.value();
+      }
+    }
+    return Value.MISSING;
+  }
+
+  private boolean isOf(FieldCursor field) {
+    byte[] bytes = field.bytes();
+    if (mask == 0 || field.nameStart() > bytes.length - Long.BYTES) {
+      return field.nameIs(text);
+    }
+    return hasHead(bytes, field.nameStart()) && hasRest(field);
+  }
+
+  private boolean hasHead(byte[] bytes, int at) {
+    return (LittleEndian.getLong(bytes, at) & mask) == head;
+  }
+
+  private boolean hasRest(FieldCursor field) {
+    return field.nameLength() == text.length()
+        && (text.length() <= Long.BYTES || field.nameIs(text));
+  }
+}
