@@ -101,6 +101,6 @@ with_small_young_generation() {
 with_shrinking_heap() {
   local all="${flags[*]} ${TAPDB_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
   ((java_version >= 25)) && [[ $all == *+UseSerialGC* && $all != *HeapFreeRatio* ]] &&
-    flags+=(-XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps)
+    flags+=(-XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps)
   return 0
 }

@@ -36,6 +36,7 @@ final class JvmHeap implements Heap {
 
   private static final String SERIAL_OLD = "Tenured Gen";
   private static final String SERIAL_FULL = "MarkSweepCompact";
+  private static final String FREE_RATIO = "MaxHeapFreeRatio";
   private static final long TRIM_CHECK_MILLIS = 1000;
 
   private final HeapTrim trim = new HeapTrim();
@@ -50,6 +51,9 @@ final class JvmHeap implements Heap {
 
   /** The count of each collector after the last {@link #collect}, which outdates earlier ones. */
   private final Map<String, Long> outdated = new HashMap<>();
+
+  /** The value of {@link #FREE_RATIO} while the heap keeps its size; otherwise null. */
+  private String usualFreeRatio;
 
   /** Runs a backstop on the calling thread, until that is interrupted. */
   void watch(Function<Heap, Backstop> backstopOf) {
@@ -70,19 +74,39 @@ final class JvmHeap implements Heap {
           report(GarbageCollectionNotificationInfo.from(data), backstop);
         }
         backstop.sample();
-        long uptime = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-        if (serialOld().filter(old -> trim.isDue(old, uptime)).isPresent()) {
-          backstop.collected(collect(), true);
-        }
+        serialOld().ifPresent(old -> trim(old, backstop));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
+  private void trim(HeapTrim.Old old, Backstop backstop) {
+    boolean due = trim.isDue(old, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+    keepSize(trim.isBusy());
+    if (due) {
+      backstop.collected(collect(), true);
+    }
+  }
+
+  /** Forbids full collections to shrink the heap, or allows it again as the JVM's flags say. */
+  void keepSize(boolean keep) {
+    if (keep && usualFreeRatio == null) {
+      usualFreeRatio = vm().getVMOption(FREE_RATIO).getValue();
+      vm().setVMOption(FREE_RATIO, "100");
+    } else if (!keep && usualFreeRatio != null) {
+      vm().setVMOption(FREE_RATIO, usualFreeRatio);
+      usualFreeRatio = null;
+    }
+  }
+
+  private static HotSpotDiagnosticMXBean vm() {
+    return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+  }
+
   /** Without {@link #collect}, the backstop would take garbage for live data. */
   private static boolean mayCollect() {
-    HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    HotSpotDiagnosticMXBean vm = vm();
     return vm != null && !Boolean.parseBoolean(vm.getVMOption("DisableExplicitGC").getValue());
   }
 
@@ -100,7 +124,8 @@ final class JvmHeap implements Heap {
             pool -> {
               MemoryUsage now = pool.getUsage();
               long live = pool.getCollectionUsage().getUsed();
-              return new HeapTrim.Old(now.getInit(), live, now.getUsed(), paused);
+              return new HeapTrim.Old(
+                  now.getInit(), live, now.getUsed(), now.getCommitted(), paused);
             });
   }
 

@@ -74,7 +74,10 @@ class MemoryPlanTest {
     String script =
         "flags=($1); TAPDB_JAVA_OPTS=$2; java_version=$3; with_shrinking_heap; echo ${flags[*]}";
     assertThat(run(script, own, users, java))
-        .isEqualTo(shrinks ? own + " -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps" : own);
+        .isEqualTo(
+            shrinks
+                ? own + " -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps"
+                : own);
   }
 
   @ParameterizedTest
