@@ -12,7 +12,6 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SeriesCursor;
-import io.tapdb.engine.store.Snapshot;
 import java.util.function.Supplier;
 
 /**
@@ -173,17 +172,13 @@ public class Reader implements AutoCloseable {
   public byte[] get(int table, byte[] key) {
     number();
     checkIndex(table);
-    Snapshot snapshot = view.snapshot();
-    return snapshot.prepareSeek(table, key, collection.recordTable())
-        ? snapshot.idEntry(table, key, collection.recordTable())
-        : snapshot.get(table, key);
+    return view.snapshot().indexEntry(table, key, collection.recordTable());
   }
 
   /** The same for one of many keys of the index on {@code _id}. */
   byte[] idEntry(int table, byte[] key) {
     number();
     checkIndex(table);
-    view.snapshot().prepareSeek(table, key, collection.recordTable());
     return view.snapshot().idEntry(table, key, collection.recordTable());
   }
 

@@ -26,6 +26,7 @@ final class CachedBase {
 
   private final VersionStore store;
   private final View view;
+  private final KeyPageReads keyPages;
   private int readWithoutWaiting;
   private int pagesWithoutWaiting;
   private int scatteredMisses;
@@ -48,6 +49,7 @@ final class CachedBase {
   CachedBase(VersionStore store, View view) {
     this.store = store;
     this.view = view;
+    this.keyPages = new KeyPageReads(store, view);
   }
 
   /** Brings the cache up to date with a flush, while readers still find its keys in the layer. */
@@ -134,71 +136,33 @@ final class CachedBase {
     return value;
   }
 
-  /** The same for one of many keys of the index on {@code _id} of a collection. */
+  /**
+   * The same for the index on {@code _id} of a collection, if more keys will follow or the
+   * collection {@link #isLarge is large}.
+   */
   byte[] idEntry(int table, byte[] key, int recordTable, boolean memoryOnly) {
     if (!isCacheable(table)) {
       return get(table, key, memoryOnly);
     }
-    KeyPages.Page keys = pageOfKey(table, key);
+    KeyPages.Page keys = keyPages.cached(table, key);
     byte[] cached = keys == null ? valid(store.cache().get(table, key)) : keys.entries().get(key);
     store.cache().count(keys != null || cached != null);
     if (keys != null || cached != null) {
       return cached;
     }
-    return memoryOnly || !readsAhead(recordTable)
-        ? read(table, key, memoryOnly)
-        : readWithPage(table, key);
+    if (isLarge(recordTable)) {
+      keys = keyPages.around(table, key, recordTable, memoryOnly);
+    } else if (!memoryOnly && readsAhead(recordTable)) {
+      keys = keyPages.from(table, key);
+    }
+    return keys == null ? read(table, key, memoryOnly) : keys.entries().get(key);
   }
 
-  private KeyPages.Page pageOfKey(int table, byte[] key) {
-    return store.keyPages().atStartOf(table, new KeyRange(key, null), false, view.flush());
-  }
-
-  /**
-   * Prepares a seek in an index. If the records of its collection are too many for the cache, the
-   * keys may still fit, and the pages on both sides are read: forwards only, gaps would long
-   * remain.
-   *
-   * @return whether the collection is that large
-   */
-  boolean cacheKeysAround(int table, byte[] key, int recordTable, boolean memoryOnly) {
-    if (!hasKeyPages(table) || !isLarge(recordTable)) {
-      return false;
+  /** Prepares a scan of an index of a collection that begins at this key. */
+  void prepareSeek(int table, byte[] key, int recordTable, boolean memoryOnly) {
+    if (hasKeyPages(table) && isLarge(recordTable) && keyPages.cached(table, key) == null) {
+      keyPages.around(table, key, recordTable, memoryOnly);
     }
-    if (pageOfKey(table, key) == null
-        && store.currentFlush() == view.flush()
-        && store.keysAhead().paysForKeys(store.published(recordTable), store.cache())) {
-      if (memoryOnly) {
-        throw WouldBlock.INSTANCE;
-      }
-      cacheKeys(table, new KeyRange(new byte[0], key), true);
-      cacheKeys(table, new KeyRange(key, null), false);
-    }
-    return true;
-  }
-
-  /** Makes a page of the first keys of a range, unless there is one. */
-  private void cacheKeys(int table, KeyRange range, boolean reverse) {
-    KeyPages pages = store.keyPages();
-    if (range.isEmpty() || pages.atStartOf(table, range, reverse, view.flush()) != null) {
-      return;
-    }
-    KeyRange gap = pages.untilNextPage(table, range, reverse);
-    try (EntryCursor entries = new KeyPagedScan(store, view, table, gap, reverse, false)) {
-      entries.whileSkipping(WouldBlock.RAISE);
-      int read = 0;
-      while (read < KeyPagedScan.PAGE_KEYS && entries.next()) {
-        read++;
-      }
-    } catch (WouldBlock manyRemoved) {
-      // the seek that follows can be interrupted while it steps over them
-    }
-  }
-
-  private byte[] readWithPage(int table, byte[] key) {
-    cacheKeys(table, new KeyRange(key, null), false);
-    KeyPages.Page keys = pageOfKey(table, key);
-    return keys == null ? read(table, key, false) : keys.entries().get(key);
   }
 
   private boolean readsAhead(int recordTable) {
@@ -254,7 +218,8 @@ final class CachedBase {
         : view.base().getOnce(table, key);
   }
 
-  private boolean isLarge(int recordTable) {
+  /** Whether a collection is far larger than the cache of the stable store. */
+  boolean isLarge(int recordTable) {
     return store.published(recordTable).bytes() / UNCACHED_FACTOR > view.base().cacheBytes();
   }
 

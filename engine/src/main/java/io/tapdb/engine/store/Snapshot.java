@@ -153,14 +153,14 @@ public final class Snapshot implements AutoCloseable {
     return version != null ? version.value : base.idEntry(table, key, recordTable, memoryOnly);
   }
 
-  /**
-   * Prepares a seek in an index of a collection.
-   *
-   * @return whether the collection is so large that even a single key is best looked up by {@link
-   *     #idEntry}
-   */
-  public boolean prepareSeek(int table, byte[] key, int recordTable) {
-    return base.cacheKeysAround(table, key, recordTable, memoryOnly);
+  /** The same for a single key of an index of a collection. */
+  public byte[] indexEntry(int table, byte[] key, int recordTable) {
+    return base.isLarge(recordTable) ? idEntry(table, key, recordTable) : get(table, key);
+  }
+
+  /** Prepares a scan of an index of a collection that begins at this key. */
+  public void prepareSeek(int table, byte[] key, int recordTable) {
+    base.prepareSeek(table, key, recordTable, memoryOnly);
   }
 
   private Version unflushed(int table, byte[] key) {

@@ -89,14 +89,23 @@ class LargeCollectionsTest {
     }
   }
 
-  /** Looks a key up as a query does, and tells whether the cache had it. */
+  /** Looks a key up as a query does, and tells whether it is then in a page. */
   private boolean seek(byte[] key, byte[] expected) {
     try (Snapshot reader = store.open()) {
-      long misses = cache.statistics().get("misses");
-      assertThat(reader.prepareSeek(IDS, key, TABLE)).isTrue();
-      assertThat(reader.idEntry(IDS, key, TABLE)).isEqualTo(expected);
-      return cache.statistics().get("misses") == misses;
+      assertThat(reader.indexEntry(IDS, key, TABLE)).isEqualTo(expected);
+      cache.remove(IDS, key);
+      return isCached(key);
     }
+  }
+
+  private boolean isCached(byte[] key) {
+    long hits = cache.statistics().get("hits");
+    try (Snapshot hurried = store.open().memoryOnly()) {
+      hurried.idEntry(IDS, key, TABLE);
+    } catch (WouldBlock notCached) {
+      return false;
+    }
+    return cache.statistics().get("hits") > hits;
   }
 
   @Test
@@ -104,9 +113,7 @@ class LargeCollectionsTest {
     load(CACHE_BYTES);
     assertThat(read(1000)).isEqualTo(record(1000));
     assertCached(1000, true);
-    try (Snapshot reader = store.open()) {
-      assertThat(reader.prepareSeek(IDS, key(1000), TABLE)).isFalse();
-    }
+    assertThat(seek(key(1000), Tables.recordKey(1000))).isFalse();
   }
 
   @Test
@@ -124,11 +131,13 @@ class LargeCollectionsTest {
     try (Snapshot hurried = store.open().memoryOnly()) {
       assertThatThrownBy(() -> hurried.prepareSeek(IDS, key(1000), TABLE))
           .isSameAs(WouldBlock.INSTANCE);
-      assertThat(seek(key(1000), Tables.recordKey(1000))).isTrue();
+      try (Snapshot patient = store.open()) {
+        patient.prepareSeek(IDS, key(1000), TABLE);
+      }
 
       for (long id = 800; id <= 1200; id++) {
-        assertThat(hurried.prepareSeek(IDS, key(id), TABLE)).isTrue();
-        assertThat(hurried.idEntry(IDS, key(id), TABLE)).isEqualTo(Tables.recordKey(id));
+        hurried.prepareSeek(IDS, key(id), TABLE);
+        assertThat(hurried.indexEntry(IDS, key(id), TABLE)).isEqualTo(Tables.recordKey(id));
       }
       assertThat(hurried.idEntry(IDS, Tables.recordKey(2001), TABLE)).isNull();
     }
@@ -144,6 +153,23 @@ class LargeCollectionsTest {
 
     assertThat(seek(key(1000), null)).isFalse();
     assertThat(seek(key(1001), Tables.recordKey(1001))).isFalse();
+  }
+
+  @Test
+  void aSeekAmongManyRemovedKeysStopsReadingAheadForAWhile() throws IOException {
+    load(LARGE);
+    OpTime at = new OpTime(++entry, 1);
+    for (long id = 1000; id < 3000; id++) {
+      store.put(IDS, key(id), at, null);
+    }
+    // an open snapshot keeps compaction from dropping the removals
+    try (StableSnapshot before = stable.snapshot()) {
+      flush(at);
+
+      assertThat(seek(key(2000), null)).isFalse();
+      assertThat(seek(key(4000), Tables.recordKey(4000))).isFalse();
+      assertThat(before.get(IDS, key(2000))).isNotNull();
+    }
   }
 
   @Test
