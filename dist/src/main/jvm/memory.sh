@@ -100,7 +100,7 @@ with_small_young_generation() {
 # collect again whenever the heap has to grow. The JVM refuses ratios that contradict each other, so the user's stand alone.
 with_shrinking_heap() {
   local all="${flags[*]} ${TAPDB_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
-  ((java_version >= 25)) && [[ $all == *+UseSerialGC* && $all != *HeapFreeRatio* ]] &&
+  ((java_version >= 25)) && [[ $all == *+UseSerialGC* && ! $all =~ HeapFreeRatio|-Xm(in|ax)f ]] &&
     flags+=(-XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps)
   return 0
 }

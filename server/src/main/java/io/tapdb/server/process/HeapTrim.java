@@ -19,6 +19,7 @@ final class HeapTrim {
 
   static final long BUSY_MILLIS = 8000;
 
+  private final boolean shrinksAtOnce;
   private long pausedMillis;
   private long restsUntil;
   private long busyUntil;
@@ -42,6 +43,16 @@ final class HeapTrim {
    */
   record Old(
       long initialBytes, long liveBytes, long usedBytes, long committedBytes, long pausedMillis) {}
+
+  /**
+   * Begins with a calm node.
+   *
+   * @param shrinksAtOnce false if the collector shrinks the heap in steps; keeping the size would
+   *     then only reset them
+   */
+  HeapTrim(boolean shrinksAtOnce) {
+    this.shrinksAtOnce = shrinksAtOnce;
+  }
 
   /** Must be asked often, because a collection is taken to have ended when it is noticed. */
   boolean isDue(Old old, long uptimeMillis) {
@@ -72,6 +83,6 @@ final class HeapTrim {
       markBytes = usedBytes;
       markMillis = uptimeMillis;
     }
-    busy = uptimeMillis < busyUntil;
+    busy = shrinksAtOnce && uptimeMillis < busyUntil;
   }
 }

@@ -39,7 +39,7 @@ final class JvmHeap implements Heap {
   private static final String FREE_RATIO = "MaxHeapFreeRatio";
   private static final long TRIM_CHECK_MILLIS = 1000;
 
-  private final HeapTrim trim = new HeapTrim();
+  private final HeapTrim trim = new HeapTrim(isOff("ShrinkHeapInSteps"));
   private final long startNanos = System.nanoTime();
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class);
@@ -106,8 +106,12 @@ final class JvmHeap implements Heap {
 
   /** Without {@link #collect}, the backstop would take garbage for live data. */
   private static boolean mayCollect() {
+    return isOff("DisableExplicitGC");
+  }
+
+  private static boolean isOff(String flag) {
     HotSpotDiagnosticMXBean vm = vm();
-    return vm != null && !Boolean.parseBoolean(vm.getVMOption("DisableExplicitGC").getValue());
+    return vm != null && !Boolean.parseBoolean(vm.getVMOption(flag).getValue());
   }
 
   /** Empty with another collector. */

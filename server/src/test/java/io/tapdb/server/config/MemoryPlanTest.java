@@ -67,6 +67,7 @@ class MemoryPlanTest {
     "25, -Xmx2g, -XX:+UseSerialGC, true",
     "21, -XX:+UseSerialGC, '', false",
     "25, -XX:+UseSerialGC, -XX:MinHeapFreeRatio=50, false",
+    "25, -XX:+UseSerialGC, -Xminf0.3, false",
     "25, -Xmx2g, '', false"
   })
   void theHeapOfTheSerialCollectorShrinks(String java, String own, String users, boolean shrinks)

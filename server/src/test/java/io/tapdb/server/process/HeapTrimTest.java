@@ -14,7 +14,7 @@ class HeapTrimTest {
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
 
-  private final HeapTrim trim = new HeapTrim();
+  private final HeapTrim trim = new HeapTrim(true);
 
   @Test
   void aSmallHeapHasToGrowByAFixedAmount() {
@@ -56,6 +56,14 @@ class HeapTrimTest {
 
     // also if the JVM's flags have not let it shrink
     assertThat(trim.isDue(new Old(0, MIB, MIB, GIB, 600), 1_000_000)).isFalse();
+  }
+
+  @Test
+  void aHeapThatShrinksInStepsIsLeftToTheCollector() {
+    HeapTrim stepwise = new HeapTrim(false);
+    assertThat(stepwise.isDue(old(0, 0, GIB, 0), 1000)).isTrue();
+    assertThat(stepwise.isBusy()).isFalse();
+    assertThat(stepwise.isDue(new Old(0, MIB, MIB, GIB, 300), 1000 + BUSY_MILLIS)).isFalse();
   }
 
   @Test
