@@ -119,7 +119,7 @@ node_flags() {
     flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   fi
   # the optimising compiler takes its time from the clients there: it needs half as much if it inlines less, and its
-  # code is up to a tenth slower
+  # code is about a tenth slower
   ((processors < 4)) && flags+=(-XX:FreqInlineSize=120 -XX:InlineSmallCode=1000)
   has_huge_pages && flags+=(-XX:+UseTransparentHugePages)
   # glibc reuses freed memory only within its arena, so each arena could grow to the size of the block cache
