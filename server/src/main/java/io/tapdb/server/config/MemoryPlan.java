@@ -27,12 +27,12 @@ public record MemoryPlan(String wanted, long totalMegabytes, long cacheMegabytes
   }
 
   /**
-   * The share of that part for the block cache. The other half is left to the system's page cache,
-   * which holds blocks compressed, and serves the oplog and compactions too. The records that are
-   * read most are on the heap anyway.
+   * The share of that part for the block cache. The rest is left to the system's page cache, which
+   * holds blocks compressed, and serves the oplog and compactions too. The records that are read
+   * most are on the heap anyway.
    */
   public long blockCacheMegabytes() {
-    return Math.max(Math.min(cacheMegabytes, UNDIVIDED_MEGABYTES), cacheMegabytes / 2);
+    return Math.max(Math.min(cacheMegabytes, UNDIVIDED_MEGABYTES), cacheMegabytes / 3);
   }
 
   /**

@@ -82,8 +82,8 @@ class MemoryPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0", "108, 108", "359, 256", "939, 469"})
-  void theBlockCacheLeavesHalfOfALargePartToThePageCache(long part, long blockCache) {
+  @CsvSource({"0, 0", "108, 108", "359, 256", "939, 313"})
+  void theBlockCacheLeavesMostOfALargePartToThePageCache(long part, long blockCache) {
     assertThat(new MemoryPlan("3072", 3072, part).blockCacheMegabytes()).isEqualTo(blockCache);
   }
 
