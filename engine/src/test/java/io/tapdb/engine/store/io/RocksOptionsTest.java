@@ -78,6 +78,8 @@ class RocksOptionsTest {
       for (int flush = 0; flush < 30; flush++) {
         store.put(key, new byte[] {1});
         store.flush(wait);
+        // the limit grows with the live files, so they must not pile up behind a slow compaction
+        store.compactRange();
       }
       assertThat(store.getLiveFiles(false).manifestFileSize).isLessThan(12L << 20);
     }
