@@ -118,9 +118,6 @@ node_flags() {
     # objects that survive one collection live until the next flush, so they are copied only once
     flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   fi
-  # the optimising compiler takes its time from the clients there: it needs half as much if it inlines less, and its
-  # code is about a tenth slower
-  ((processors < 4)) && flags+=(-XX:FreqInlineSize=120 -XX:InlineSmallCode=1000)
   has_huge_pages && flags+=(-XX:+UseTransparentHugePages)
   # glibc reuses freed memory only within its arena, so each arena could grow to the size of the block cache
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-1}

@@ -23,8 +23,6 @@ class DocsTest {
   /** Names in the docs that look like types of this project and are not. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
-          "FreqInlineSize",
-          "InlineSmallCode",
           "GridFS",
           "TapDB",
           "MongoDB",
