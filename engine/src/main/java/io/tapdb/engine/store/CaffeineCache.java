@@ -4,13 +4,11 @@ package io.tapdb.engine.store;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.RemovalCause;
-import com.github.benmanes.caffeine.cache.stats.CacheStats;
-import com.github.benmanes.caffeine.cache.stats.ConcurrentStatsCounter;
-import com.github.benmanes.caffeine.cache.stats.StatsCounter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /** The record cache of a node: Caffeine, bounded by the heap size of its entries. */
@@ -40,7 +38,9 @@ public final class CaffeineCache implements RecordCache {
   private final Cache<Key, Cached> cache;
   private final long fullBytes;
   private final RecentMisses misses;
-  private final StatsCounter counter = new ConcurrentStatsCounter();
+  private final LongAdder hitCount = new LongAdder();
+  private final LongAdder missCount = new LongAdder();
+  private final LongAdder evictions = new LongAdder();
 
   /** Not 0 in the slot of each table that was ever filled; tables may share a slot. */
   private final AtomicIntegerArray filledTables = new AtomicIntegerArray(TABLE_SLOTS);
@@ -124,12 +124,12 @@ public final class CaffeineCache implements RecordCache {
             .weigher(CaffeineCache::weight)
             .executor(Runnable::run)
             .evictionListener((Key key, Cached value, RemovalCause cause) -> evicted(key))
-            .recordStats(() -> counter)
             .build();
   }
 
   private void evicted(Key key) {
     hasEvicted = true;
+    evictions.increment();
     if (key instanceof GuestKey evicted) {
       evicted.guest().evicted();
     }
@@ -146,11 +146,7 @@ public final class CaffeineCache implements RecordCache {
 
   @Override
   public void count(boolean hit) {
-    if (hit) {
-      counter.recordHits(1);
-    } else {
-      counter.recordMisses(1);
-    }
+    (hit ? hitCount : missCount).increment();
   }
 
   @Override
@@ -235,14 +231,13 @@ public final class CaffeineCache implements RecordCache {
 
   @Override
   public Map<String, Long> statistics() {
-    CacheStats stats = cache.stats();
     Map<String, Long> facts = new TreeMap<>();
     facts.put("bytes", heldBytes());
     facts.put("entries", cache.estimatedSize());
-    facts.put("evictions", stats.evictionCount());
-    facts.put("hits", stats.hitCount());
+    facts.put("evictions", evictions.sum());
+    facts.put("hits", hitCount.sum());
     facts.put("maxBytes", maxBytes);
-    facts.put("misses", stats.missCount());
+    facts.put("misses", missCount.sum());
     return facts;
   }
 
