@@ -132,6 +132,7 @@ public final class Engine implements AutoCloseable {
             new CommitLane.Environment(
                 ports.clock(),
                 ports.workers(),
+                ports.processors(),
                 ports.onFault(),
                 settings.transactions(),
                 settings.writes()));

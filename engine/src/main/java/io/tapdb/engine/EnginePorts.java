@@ -24,6 +24,7 @@ import java.util.random.RandomGenerator;
  * @param clock time
  * @param random randomness; thread-safe
  * @param workers threads that may wait for the disk
+ * @param processors how many of them can compute at once
  * @param onFault called with broken invariants
  */
 public record EnginePorts(
@@ -36,4 +37,5 @@ public record EnginePorts(
     InstantSource clock,
     RandomGenerator random,
     Executor workers,
+    int processors,
     Consumer<Throwable> onFault) {}

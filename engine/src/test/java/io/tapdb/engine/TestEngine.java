@@ -67,6 +67,8 @@ public final class TestEngine {
         public void ended(Namespace namespace, List<String> indexes, RuntimeException failure) {}
       };
 
+  private static final int PROCESSORS = 16;
+
   public static final Namespace COLL = new Namespace("test", "c");
   private static final FindRequest.Options OPTIONS =
       new FindRequest.Options(false, false, true, 100 << 20);
@@ -196,6 +198,7 @@ public final class TestEngine {
                   () -> Instant.ofEpochMilli(millis),
                   Seeds.random(42),
                   workers,
+                  PROCESSORS,
                   fault -> {
                     throw new AssertionError("broken invariant", fault);
                   }),

@@ -63,6 +63,7 @@ public final class CommitLane implements Writer {
    *
    * @param clock time, for optimes
    * @param planners where large plans are recomputed and entries of others prepared
+   * @param processors how many of the planners can compute at once
    * @param onFault called with broken invariants
    * @param transactions limits and rules of transactions
    * @param accounts limits of memory
@@ -70,6 +71,7 @@ public final class CommitLane implements Writer {
   public record Environment(
       InstantSource clock,
       Executor planners,
+      int processors,
       Consumer<Throwable> onFault,
       Transactions.Settings transactions,
       WriteAccounts accounts) {}
@@ -93,7 +95,8 @@ public final class CommitLane implements Writer {
     this.transactions = new Transactions(this, store, catalogs, journal, environment);
     this.writeProcessor =
         new WriteProcessor(this, store, catalogs, planCommitter, admission, planners);
-    this.entryApplier = new EntryApplier(store, catalogs, applier, opTimes);
+    this.entryApplier =
+        new EntryApplier(store, catalogs, applier, opTimes, environment.processors());
   }
 
   /** The timestamp of the last write to {@code admin.system.*}, which may not be visible yet. */

@@ -12,17 +12,24 @@ final class EntryApplier {
   private final CatalogHistory catalogs;
   private final Applier applier;
   private final OpTimes opTimes;
+  private final int processors;
   private IndexFilling filling =
       (ended, after) -> {
         throw new IllegalStateException(
             "nothing has been set to fill the indexes " + ended.indexes());
       };
 
-  EntryApplier(VersionStore store, CatalogHistory catalogs, Applier applier, OpTimes opTimes) {
+  EntryApplier(
+      VersionStore store,
+      CatalogHistory catalogs,
+      Applier applier,
+      OpTimes opTimes,
+      int processors) {
     this.store = store;
     this.catalogs = catalogs;
     this.applier = applier;
     this.opTimes = opTimes;
+    this.processors = processors;
   }
 
   void fillWith(IndexFilling how) {
@@ -41,7 +48,7 @@ final class EntryApplier {
       define(batch);
       return true;
     }
-    if (batch.prepare(store, catalogs, hands, whenLast)) {
+    if (batch.prepare(store, catalogs, hands, processors, whenLast)) {
       put(batch);
       return true;
     }

@@ -27,7 +27,13 @@ final class OplogBatch implements LaneItem {
   /** Smaller batches are computed faster by one thread. */
   private static final int MIN_DIVIDED = 64;
 
-  private static final int HANDS = 4;
+  /** With fewer processors, threads that wait for the disk still overlap. */
+  private static final int MIN_HANDS = 4;
+
+  private static final int MAX_HANDS = 16;
+
+  /** A further thread must have so many entries to be worth waking. */
+  private static final int ENTRIES_PER_HAND = 32;
 
   /** How much a run may hold besides its first entry or transaction. */
   private static final long RUN_BYTES = 32 << 20;
@@ -128,20 +134,32 @@ final class OplogBatch implements LaneItem {
     }
   }
 
+  /** The number of threads that compute a run of that length. */
+  static int handsFor(int entries, int processors) {
+    return entries < MIN_DIVIDED
+        ? 1
+        : Math.clamp(Math.min(processors, entries / ENTRIES_PER_HAND), MIN_HANDS, MAX_HANDS);
+  }
+
   /**
    * Computes the next run.
    *
    * @param whenLast called if another thread than the caller finishes last
    * @return whether everything has been computed; if not, the lane belongs to {@code whenLast}
    */
-  boolean prepare(VersionStore store, CatalogHistory catalogs, Executor hands, Runnable whenLast) {
+  boolean prepare(
+      VersionStore store,
+      CatalogHistory catalogs,
+      Executor hands,
+      int processors,
+      Runnable whenLast) {
     to = from;
     while (to < entries.size() && !entries.get(to).standsAlone()) {
       to++;
     }
     end.set(to);
     held = reserve.open();
-    int parts = to - from < MIN_DIVIDED ? 1 : HANDS;
+    int parts = handsFor(to - from, processors);
     AtomicInteger working = new AtomicInteger(parts);
     for (int i = 1; i < parts; i++) {
       int part = i;

@@ -68,6 +68,7 @@ final class SpillScene {
                 InstantSource.system(),
                 Seeds.random(2),
                 Runnable::run,
+                1,
                 SpillScene::fault),
             new MemoryTables(Long.MAX_VALUE));
     engine.role().lead(1);

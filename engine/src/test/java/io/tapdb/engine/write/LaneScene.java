@@ -121,6 +121,7 @@ final class LaneScene {
             new CommitLane.Environment(
                 () -> Instant.ofEpochMilli(millis),
                 planners::add,
+                1,
                 faults::add,
                 Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
                 accounts));

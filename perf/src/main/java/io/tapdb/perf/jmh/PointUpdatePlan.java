@@ -90,6 +90,7 @@ public class PointUpdatePlan {
             new CommitLane.Environment(
                 clock,
                 Runnable::run,
+                1,
                 PointUpdatePlan::fail,
                 Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
                 WriteAccounts.ofHeap(1 << 28)));

@@ -12,8 +12,11 @@ enum SerialStage {
   COMMITTER("writing the oplog, replying"),
   FLUSHER("flushing");
 
-  /** A secondary's lane waits while so many threads compute the writes of a batch. */
-  private static final int HANDS = 4;
+  /**
+   * A secondary's lane waits while threads compute the writes of a batch: so many, with enough
+   * processors.
+   */
+  private static final int HANDS = 16;
 
   private final String label;
 

@@ -182,6 +182,7 @@ public final class NodeData {
           ports.clock(),
           ports.random(),
           ports.workers(),
+          ports.workers().processors(),
           ports.onFault());
     } catch (IOException damaged) {
       stable.close();

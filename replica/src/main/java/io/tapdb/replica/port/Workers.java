@@ -31,6 +31,11 @@ public interface Workers extends Executor {
     execute(task);
   }
 
+  /** How many tasks of {@link #execute} can compute at once. */
+  default int processors() {
+    return 1;
+  }
+
   /** Whether it is known that no request that may be long runs or waits. */
   default boolean areIdle() {
     return false;

@@ -24,6 +24,7 @@ final class NodeWorkers implements Workers {
   /** The pools of clients are this many times as large as those of the reserve. */
   private static final int CLIENT_THREADS_PER_RESERVED = 4;
 
+  private final int processors;
   private final WorkerPool requests;
   private final WorkerPool brief;
   private final WorkerPool packers;
@@ -45,6 +46,7 @@ final class NodeWorkers implements Workers {
       NodeWorkers reserve) {
     // only short requests begin with more threads than processors: they come to read the disk
     int few = Math.min(threads, Runtime.getRuntime().availableProcessors());
+    this.processors = few;
     this.requests =
         new WorkerPool(prefix + "worker-", new Sizes(few, threads, maxThreads), queue, onFault);
     this.brief =
@@ -99,6 +101,11 @@ final class NodeWorkers implements Workers {
   @Override
   public void executeLong(Runnable task) {
     requests.execute(task);
+  }
+
+  @Override
+  public int processors() {
+    return processors;
   }
 
   @Override

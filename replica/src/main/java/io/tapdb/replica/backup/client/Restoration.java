@@ -170,6 +170,7 @@ public final class Restoration {
         target.clock(),
         target.random(),
         Runnable::run,
+        1,
         fault -> {
           throw new IllegalStateException(fault);
         });
