@@ -134,12 +134,13 @@ class UnfinishedBuildsTest {
     work();
     follower.apply(begun.subList(0, 40), new Applied());
     follower.apply(begun.subList(40, begun.size()), new Applied());
-    int chunks = 0;
+    int tasks = 0;
     while (!others.isEmpty()) {
       others.remove().run();
-      chunks++;
+      tasks++;
     }
-    assertThat(chunks).isBetween(4, 12);
+    int handsOfTheBatch = 15;
+    assertThat(tasks - handsOfTheBatch).as("chunks of the index").isBetween(2, 9);
     assertThat(follower.plan(TestEngine.query("{a: 2}"))).isEqualTo("COLLSCAN");
     follower.apply(
         List.copyOf(engine.log.subList(follower.log.size(), engine.log.size())), new Applied());
