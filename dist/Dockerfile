@@ -6,7 +6,7 @@
 # Clients have to log in; docs/installing.md shows how to create the first user.
 FROM debian:12-slim
 # The directory may have the archives of several versions.
-ARG VERSION=0.7.0
+ARG VERSION=0.8.0
 ADD tapdb-${VERSION}-linux-*.tar.gz /opt/
 RUN useradd --system --user-group --uid 999 --home-dir /data --no-create-home --shell /usr/sbin/nologin tapdb \
  && install -d -o tapdb -g tapdb -m 700 /data \
