@@ -4,6 +4,7 @@ package io.tapdb.driver;
 import io.tapdb.driver.internal.topology.TopologySettings;
 import io.tapdb.driver.internal.wire.HostAddress;
 import io.tapdb.driver.internal.wire.LinkSettings;
+import io.tapdb.proto.uri.LoginBounds;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -89,17 +90,15 @@ public final class TapUri {
    */
   public static TapUri parse(String uri) {
     String[] placeAndQuery = withoutScheme(uri).split("\\?", 2);
+    LoginBounds.check(uri);
     String query = placeAndQuery.length == 1 ? "" : placeAndQuery[1];
     String[] authorityAndPath = placeAndQuery[0].split("/", 2);
     String path = authorityAndPath.length == 1 ? "" : authorityAndPath[1];
-    if (path.indexOf('@') >= 0) {
-      throw UserInfo.notEncoded();
-    }
     try {
       return of(authorityAndPath[0], decode(path), query);
     } catch (IllegalArgumentException invalid) {
       // if a password has a ?, its parts are taken for hosts and options, which errors repeat
-      throw query.indexOf('@') >= 0 ? UserInfo.notEncoded() : invalid;
+      throw query.indexOf('@') >= 0 ? LoginBounds.notEncoded() : invalid;
     }
   }
 

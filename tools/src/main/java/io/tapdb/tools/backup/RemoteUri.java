@@ -4,6 +4,7 @@ package io.tapdb.tools.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tapdb.election.config.HostPort;
+import io.tapdb.proto.uri.LoginBounds;
 import io.tapdb.replica.backup.client.SourceAddress;
 import java.net.URLDecoder;
 import java.util.ArrayList;
@@ -46,11 +47,11 @@ record RemoteUri(
       throw new IllegalArgumentException(
           "mongodb+srv:// is not available: name the hosts. If they run MongoDB, tapdb migrate moves its data");
     }
+    LoginBounds.check(text);
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new IllegalArgumentException(
-          "the URI must be like tapdb://HOST:PORT,HOST:PORT/?replicaSet=NAME, with @ : / in a"
-              + " password percent-encoded");
+          "the URI must be like tapdb://HOST:PORT,HOST:PORT/?replicaSet=NAME");
     }
     List<HostPort> hosts = new ArrayList<>();
     for (String host : form.group(3).split(",", -1)) {

@@ -90,19 +90,29 @@ public final class MigrateCommand {
       throw new ParameterException(line, "--max-rate must be more than 0");
     }
     Report report = new Report(Terminal.of(line, options.noProgress), options.json);
-    try (report;
-        Side origin = new Side("--from", options.from);
-        Side target = options.to == null ? null : new Side("--to", options.to)) {
-      if (target != null && origin.identity().matches(target.identity())) {
-        throw Failure.lasting("--from and --to are the same cluster");
-      }
-      return command.test(new Migration(origin, target, options, report)) ? 0 : 1;
+    try (report) {
+      return connected(options, report, command) ? 0 : 1;
     } catch (Failure failure) {
       report.warn(failure.getMessage());
       return failure.passes() || failure.is(ErrorCode.FAILED_TO_PARSE) ? 2 : 1;
     } catch (Lease.Lost lost) {
       report.warn(lost.getMessage());
       return 1;
+    }
+  }
+
+  private static boolean connected(
+      MoveOptions options, Report report, Predicate<Migration> command) {
+    if (options.to != null) {
+      // a mistake in it shows before the origin is waited for
+      var unused = Side.parse("--to", options.to);
+    }
+    try (Side origin = new Side("--from", options.from);
+        Side target = options.to == null ? null : new Side("--to", options.to)) {
+      if (target != null && origin.identity().matches(target.identity())) {
+        throw Failure.lasting("--from and --to are the same cluster");
+      }
+      return command.test(new Migration(origin, target, options, report));
     }
   }
 }

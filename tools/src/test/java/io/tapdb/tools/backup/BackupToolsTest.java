@@ -378,7 +378,7 @@ class BackupToolsTest {
         .contains("did you mean --follow?");
     assertThat(
             Tool.fails(2, "backup", "tapdb://me:se@cret@127.0.0.1:" + source.port(), "--dir", data))
-        .contains("percent-encoded")
+        .contains("percent-encode")
         .doesNotContain("cret");
     assertThat(Tool.fails(1, "backup", uri, "--dir", shared.resolve("source/data")))
         .contains("is the data directory of a node");

@@ -18,6 +18,7 @@ import com.mongodb.connection.ServerDescription;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.proto.uri.LoginBounds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,8 +83,15 @@ public final class Side implements AutoCloseable {
     }
   }
 
-  private static ConnectionString parse(String option, String address) {
+  /**
+   * Reads a URI, and connects nowhere.
+   *
+   * @param option the one that gave the URI, for errors
+   */
+  public static ConnectionString parse(String option, String address) {
     try {
+      // the driver looks the host of mongodb+srv:// up as it parses
+      LoginBounds.check(address);
       return new ConnectionString(address.replaceFirst("^tapdb://", "mongodb://"));
     } catch (IllegalArgumentException malformed) {
       // the driver quotes what it cannot read, which may be a piece of a password
