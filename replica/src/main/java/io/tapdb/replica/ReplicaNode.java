@@ -40,6 +40,7 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.slow.KeysInProfile;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;
 import java.util.Optional;
@@ -132,6 +133,7 @@ public final class ReplicaNode implements AutoCloseable {
     context.engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
     context.access().onLogin(context.requestHooks().audit());
     context.requestHooks().audit().started();
+    KeysInProfile.delete(context.engine(), ports.log());
     checkpoints.restore();
     ttl.start();
     sessions.start();

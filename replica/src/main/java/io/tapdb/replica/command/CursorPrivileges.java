@@ -21,7 +21,7 @@ public final class CursorPrivileges {
     Access access = invocation.spec().access();
     String database = invocation.database();
     Doc command = invocation.command();
-    boolean showsKeys = VirtualCollections.isLog(namespace) && OplogSecrets.areShownTo(invocation);
+    boolean showsKeys = VirtualCollections.has(namespace) && OplogSecrets.areShownTo(invocation);
     return new OpenCursor.Owner(
         opener,
         now -> {

@@ -8,23 +8,28 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.identity.StagedUsers;
+import io.tapdb.replica.slow.PasswordKeys;
+import io.tapdb.replica.slow.Secrets;
 import java.util.Set;
 
-/** Hides the keys of users in the oplog from readers who may not read the users themselves. */
+/**
+ * Hides {@link PasswordKeys} in the oplog, and in the node's other records of writes, from readers
+ * who may not read the users themselves. It works as they are read, so it does not matter which
+ * version wrote them.
+ */
 public final class OplogSecrets {
   static final Resource USERS = Resource.collection("admin", "system.users");
 
   private static final Value NO_OP = Value.of("n");
-  private static final Value OF_USERS = Value.of("admin.system.users");
-  private static final Value OF_RESTORE = Value.of("admin.tempusers");
-  private static final Value OF_SET = Value.of("admin.system.version");
+  private static final String ADMIN = StagedUsers.DATABASE + ".";
 
   /** The hidden collections in which damaged ones are rebuilt. */
-  private static final String OF_REPAIR = "admin.system.tmp.";
+  private static final String OF_REPAIR = "system.tmp.";
 
   /**
-   * The keys in a user's document and in the difference between two of them, and the secret from
-   * which the salts of unknown users are made up.
+   * What else is hidden in the collections of users: credentials of any form, also in a difference,
+   * and the secret from which the salts of unknown users are made up.
    */
   private static final Set<String> HIDDEN = Set.of("credentials", "scredentials", "secret");
 
@@ -52,7 +57,8 @@ public final class OplogSecrets {
   }
 
   private static Doc hiddenIn(Doc entry) {
-    return concernsUsers(entry) ? copy(entry, new DocWriter(entry.length())).build() : entry;
+    return PasswordKeys.removedFrom(
+        concernsUsers(entry) ? copy(entry, new DocWriter(entry.length())).build() : entry);
   }
 
   private static boolean concernsUsers(Doc entry) {
@@ -74,10 +80,11 @@ public final class OplogSecrets {
     // a change of the set's settings is shown inside a no-op
     Value inner = operation.get("op").sameBytes(NO_OP) ? operation.get("o2") : Value.MISSING;
     Value namespace = (inner.isDocument() ? inner.doc() : operation).get("ns");
-    return namespace.sameBytes(OF_USERS)
-        || namespace.sameBytes(OF_RESTORE)
-        || namespace.sameBytes(OF_SET)
-        || (namespace.isString() && namespace.string().startsWith(OF_REPAIR));
+    if (!namespace.isString() || !namespace.string().startsWith(ADMIN)) {
+      return false;
+    }
+    String collection = namespace.string().substring(ADMIN.length());
+    return Secrets.isOfUsers(collection) || collection.startsWith(OF_REPAIR);
   }
 
   private static DocWriter copy(Doc from, DocWriter into) {

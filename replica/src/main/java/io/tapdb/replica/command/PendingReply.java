@@ -4,7 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.slow.UriPasswords;
+import io.tapdb.replica.slow.Secrets;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -132,7 +132,7 @@ final class PendingReply {
     DocWriter reply =
         new DocWriter()
             .put("ok", 0.0)
-            .put("errmsg", UriPasswords.mask(failure.getMessage()))
+            .put("errmsg", Secrets.hide(failure.getMessage()))
             .put("code", failure.code().code())
             .put("codeName", failure.code().codeName())
             .copyAll(failure.details())

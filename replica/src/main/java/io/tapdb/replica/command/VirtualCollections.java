@@ -138,7 +138,12 @@ public final class VirtualCollections {
       AggregateRequest request, OplogBounds bounds, boolean backward, Operation operation) {
     return data.engine()
         .reads()
-        .aggregateOver(reader -> rows(request, bounds, backward, reader), request, operation);
+        .aggregateOver(
+            reader -> shown(rows(request, bounds, backward, reader)), request, operation);
+  }
+
+  private Rows shown(Rows rows) {
+    return showsSecrets ? rows : OplogSecrets.hiddenIn(rows);
   }
 
   private Rows rows(
@@ -157,11 +162,9 @@ public final class VirtualCollections {
     if (request.namespace().equals(PreImages.SHOWN)) {
       return data.engine().images().rows(request.options().at(), backward, reader);
     }
-    Rows entries =
-        backward
-            ? OplogRows.backward(data.oplog(), bounds, reader)
-            : OplogRows.forward(data.oplog(), bounds, reader);
-    return showsSecrets ? entries : OplogSecrets.hiddenIn(entries);
+    return backward
+        ? OplogRows.backward(data.oplog(), bounds, reader)
+        : OplogRows.forward(data.oplog(), bounds, reader);
   }
 
   private List<Doc> config() {

@@ -16,7 +16,8 @@ import java.util.Set;
  *
  * <p>A database stands for its collections except {@code system.*}, which have to be named. A
  * collection stands for its {@code system.buckets.NAME} too. "All databases" leaves out {@code
- * local} and {@code config}.
+ * local} and {@code config}. A database stands for the content of {@link StagedUsers} only if
+ * {@code admin.system.users} may be read too.
  */
 public final class Grants {
   /** Allows nothing. */
@@ -103,7 +104,11 @@ public final class Grants {
   }
 
   private boolean allowsOnName(Action action, String database, String collection) {
-    if (isOrdinary(collection) ? allowsOnDatabase(action, database) : anywhere.contains(action)) {
+    boolean isPartOfDatabase =
+        isOrdinary(collection)
+            && (!StagedUsers.areExposedBy(action, database, collection)
+                || allowsOnName(Action.FIND, database, "system.users"));
+    if (isPartOfDatabase ? allowsOnDatabase(action, database) : anywhere.contains(action)) {
       return true;
     }
     InDatabase in = databases.get(database);

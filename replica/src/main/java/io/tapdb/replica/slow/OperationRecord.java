@@ -56,7 +56,7 @@ public final class OperationRecord {
     return operation.database()
         + "."
         + (target.isString() && target.length() <= MAX_TARGET_BYTES && !Secrets.isSecret(first)
-            ? UriPasswords.mask(target.string())
+            ? Secrets.hide(target.string())
             : "$cmd");
   }
 
@@ -93,8 +93,7 @@ public final class OperationRecord {
         .put("appName", operation.connection().appName());
     Identity user = operation.identity();
     users("allUsers", user, into).put("user", user.isLoggedIn() ? user.toString() : "");
-    return UriPasswords.mask(
-        (user.isLoggedIn() ? users("effectiveUsers", user, into) : into).build());
+    return Secrets.hide((user.isLoggedIn() ? users("effectiveUsers", user, into) : into).build());
   }
 
   /** Writes a list with the user, which is empty for nobody. */

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * A log that keeps the passwords of URIs out of its lines, and on request all data of clients:
- * field names, codes and measurements stay.
+ * A log that keeps {@link Secrets} out of its lines, and on request all data of clients: field
+ * names, codes and measurements stay.
  *
  * @param isOn whether {@code redactClientLogData} is set
  */
@@ -29,7 +29,7 @@ public record RedactingLog(NodeLog to, BooleanSupplier isOn) implements NodeLog 
 
   @Override
   public void write(Event event) {
-    Doc shown = UriPasswords.mask(isOn.getAsBoolean() ? redacted(event) : event.attributes());
+    Doc shown = Secrets.hide(isOn.getAsBoolean() ? redacted(event) : event.attributes());
     to.write(new Event(event.severity(), event.component(), event.id(), event.message(), shown));
   }
 

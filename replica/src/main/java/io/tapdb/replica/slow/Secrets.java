@@ -6,11 +6,15 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.StagedUsers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Takes passwords, keys and tokens out of a command before it is shown anywhere. */
+/**
+ * Takes passwords, keys and tokens out of whatever a node shows about a request. The log, the audit
+ * log, the profiler and the messages of errors each pass all that they show through {@link #hide}.
+ */
 public final class Secrets {
   /** What stands in place of a value that is not shown. */
   public static final String MASK = "###";
@@ -25,6 +29,16 @@ public final class Secrets {
 
   private Secrets() {}
 
+  /** Any document without the secrets that show by their form: password keys, and those of URIs. */
+  public static Doc hide(Doc document) {
+    return UriPasswords.mask(PasswordKeys.maskedIn(document));
+  }
+
+  /** Any text without the secrets that show by their form. */
+  public static String hide(String text) {
+    return UriPasswords.mask(PasswordKeys.maskedIn(text));
+  }
+
   /**
    * The command without its secrets; the same instance if it has none. Fields are recognised
    * whatever the command is, because a misspelled command has them too.
@@ -36,10 +50,9 @@ public final class Secrets {
   /** The same for the beginning of a large command. */
   static Doc maskBeginning(Doc command, Doc beginning) {
     if (concernsStoredUsers(command)) {
-      return UriPasswords.mask(withoutValues(beginning));
+      return hide(withoutValues(beginning));
     }
-    return UriPasswords.mask(
-        hasSecretField(beginning) ? withoutSecretFields(beginning) : beginning);
+    return hide(hasSecretField(beginning) ? withoutSecretFields(beginning) : beginning);
   }
 
   private static boolean hasSecretField(Doc command) {
@@ -91,7 +104,7 @@ public final class Secrets {
     if (first.nameIs("applyOps")) {
       return namesUsers(first.value());
     }
-    return first.value().isString() && isUsers(first.value().string());
+    return first.value().isString() && isOfUsers(first.value().string());
   }
 
   private static boolean namesUsers(Value list) {
@@ -105,11 +118,11 @@ public final class Secrets {
     return false;
   }
 
-  /** The users, the secret of the set, and where MongoDB's restore tool puts users first. */
-  private static boolean isUsers(String collection) {
+  /** Whether a collection of that name in {@code admin} holds users or the secret of the set. */
+  public static boolean isOfUsers(String collection) {
     return collection.equals(USERS)
         || collection.equals("system.version")
-        || collection.equals("tempusers");
+        || StagedUsers.isName(collection);
   }
 
   /** The command with its collection and database, and with a mask for every other value. */

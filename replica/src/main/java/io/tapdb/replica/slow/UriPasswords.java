@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * that reach a log are mostly malformed, so no URI is parsed, and too much is masked rather than
  * too little. The time is linear in the length of the text.
  */
-public final class UriPasswords {
+final class UriPasswords {
   /** {@code ://USER:}, unless a port follows; such a password may have any characters. */
   private static final Pattern USER =
       Pattern.compile("://[^\\s:/\\[]*+:(?!\\d++(?:[/,?:;.)\\s'\"]|$))");
@@ -27,7 +27,7 @@ public final class UriPasswords {
   private UriPasswords() {}
 
   /** The text without passwords. */
-  public static String mask(String text) {
+  static String mask(String text) {
     String shown =
         text.indexOf('=') < 0 ? text : OPTION.matcher(text).replaceAll("$1" + Secrets.MASK);
     int end = endOfLogin(shown);
@@ -58,7 +58,7 @@ public final class UriPasswords {
   }
 
   /** The document without passwords in its strings and names; the same instance if it has none. */
-  public static Doc mask(Doc document) {
+  static Doc mask(Doc document) {
     return hasAny(document) ? copy(document, new DocWriter(document.length())).build() : document;
   }
 

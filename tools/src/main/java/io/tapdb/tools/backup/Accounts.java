@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.auth.account.Role;
 import io.tapdb.replica.auth.account.User;
+import io.tapdb.replica.identity.StagedUsers;
 import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Selection;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class Accounts {
   private static final int BATCH = 100;
-  private static final Namespace TEMP_USERS = new Namespace("admin", "tempusers");
+  private static final Namespace TEMP_USERS = new Namespace("admin", StagedUsers.OF_RESTORE);
   private static final Namespace TEMP_ROLES = new Namespace("admin", "temproles");
 
   private final Function<Namespace, List<Doc>> source;

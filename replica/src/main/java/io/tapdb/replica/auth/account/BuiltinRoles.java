@@ -5,6 +5,7 @@ import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Grants;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.Resource;
+import io.tapdb.replica.identity.StagedUsers;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -204,7 +205,7 @@ public final class BuiltinRoles {
         on(INTERNAL_DATABASES, RESTORE),
         on(ACCOUNTS, RESTORE),
         on(ACCOUNTS, actions("find remove update")),
-        on(Resource.collection(AccountFields.ADMIN, "tempusers"), actions("find")),
+        on(Resource.collection(AccountFields.ADMIN, StagedUsers.OF_RESTORE), actions("find")),
         on(Resource.collection(AccountFields.ADMIN, "temproles"), actions("find")),
         userAdminAnywhere(),
         on(Resource.ANY, actions("listCollections")),

@@ -22,8 +22,8 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.slow.OperationRecord;
+import io.tapdb.replica.slow.Secrets;
 import io.tapdb.replica.slow.TruncatedCommand;
-import io.tapdb.replica.slow.UriPasswords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Set;
@@ -217,7 +217,7 @@ public final class Audit implements LoginListener {
 
   /** A name can look like a part of a connection string, and must not escape a filter by that. */
   private static Doc withoutPasswords(Doc details) {
-    Doc masked = UriPasswords.mask(details);
+    Doc masked = Secrets.hide(details);
     if (masked.sameBytes(details)) {
       return details;
     }

@@ -6,7 +6,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.slow.Secrets;
-import io.tapdb.replica.slow.UriPasswords;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -186,7 +185,7 @@ final class CommandEvents {
       return database;
     }
     boolean isOrigin = name.startsWith("clone") && URI.matcher(target.string()).lookingAt();
-    return database + "." + (isOrigin ? UriPasswords.mask(target.string()) : target.string());
+    return database + "." + (isOrigin ? Secrets.hide(target.string()) : target.string());
   }
 
   private List<Value> elements(String field) {

@@ -10,11 +10,17 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.TestNode;
 import io.tapdb.replica.auth.account.User;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Goal: the keys of users show only to those who may read the users. */
 class StoredKeysTest {
+  private static final String USER =
+      "{credentials: {'SCRAM-SHA-1': {salt: 'c2VjcmV0', storedKey: 'c2VjcmV0'}}}";
+
   private final TestNode node = Caller.guardedPrimary(TestNode.with().audit("{}"));
   private final Caller monitor = Caller.user(node, "mon", "find local");
   private final Caller backup = Caller.user(node, "bak", "find local", "find admin.system.users");
@@ -79,6 +85,61 @@ class StoredKeysTest {
             "{aggregate: 1, pipeline: [{$documents: []}, {$unionWith: 'oplog.rs'}], cursor: {}}")) {
       assertThat(monitor.run("local", request).toString()).doesNotContain("storedKey");
     }
+  }
+
+  @Test
+  void theyAreHiddenInAPlaceThatNoRuleNames() {
+    node.ok("shop", "{profile: 2, slowms: -1}");
+    node.ok("shop", "{insert: 'copy', documents: [{_id: 1, user: " + USER + "}]}");
+    node.ok(
+        "shop",
+        "{findAndModify: 'copy', update: {$set: {'user.credentials.SCRAM-SHA-1.salt': 'c2VjcmV0Mg'}},"
+            + " lsid: {id: {$uuid: '00000000-0000-4000-8000-000000000001'}}, txnNumber: {$numberLong: '1'}}");
+    monitor.nowHas("find local", "find config", "find shop.system.profile", "getLog cluster");
+    assertThat(backup.batch("local", "{find: 'oplog.rs'}")).contains("c2VjcmV0Mg");
+    assertThat(
+            List.of(
+                monitor.batch("local", "{find: 'oplog.rs'}"),
+                monitor.batch("shop", "{find: 'system.profile'}"),
+                node.process().events().toString()))
+        .allSatisfy(seen -> assertThat(seen).contains("shop.copy").doesNotContain("c2VjcmV0"));
+    assertThat(monitor.batch("config", "{find: 'transactions'}")).doesNotContain("c2VjcmV0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tempusers", "tapdb_migrate.5f.users"})
+  void stagedUsersAreReadOnlyByThoseWhoMayReadUsers(String staged) {
+    String[] everywhere =
+        Stream.of(
+                "find",
+                "insert",
+                "update",
+                "remove",
+                "createCollection",
+                "createIndex",
+                "collStats",
+                "dropCollection",
+                "renameCollectionSameDB")
+            .map(action -> action + " *")
+            .toArray(String[]::new);
+    Caller anyDatabase = Caller.user(node, "any", everywhere);
+    anyDatabase.ok("admin", "{insert: '" + staged + "', documents: [" + USER + "]}");
+    for (String request :
+        List.of(
+            "{find: 'NAME'}",
+            "{aggregate: 'a', pipeline: [{$unionWith: 'NAME'}], cursor: {}}",
+            "{delete: 'NAME', deletes: [{q: {user: 'guessed'}, limit: 1}]}",
+            "{create: 'view', viewOn: 'NAME'}",
+            "{renameCollection: 'admin.NAME', to: 'admin.open'}",
+            "{cloneCollection: 'shop.open', from: 'admin.NAME'}")) {
+      anyDatabase.refused("admin", request.replace("NAME", staged));
+    }
+    anyDatabase.ok("admin", "{find: 'users'}");
+
+    backup.nowHas("find *", "find admin.system.users");
+    assertThat(backup.batch("admin", "{find: '" + staged + "'}")).contains("c2VjcmV0");
+    anyDatabase.ok("admin", "{collStats: '" + staged + "'}");
+    anyDatabase.ok("admin", "{drop: '" + staged + "'}");
   }
 
   @Test

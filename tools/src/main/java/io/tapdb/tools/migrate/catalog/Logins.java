@@ -8,6 +8,7 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.StagedUsers;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Key;
@@ -122,11 +123,12 @@ public final class Logins {
    * @param move its id, which keeps it apart from other moves into the same target
    */
   public void carry(Set<String> claimed, String move) {
-    Map<String, Doc> all = new TreeMap<>(present);
+    Map<String, Doc> all = new TreeMap<>();
+    Map<String, Doc> staying = new TreeMap<>(present);
     // only a merge that replaces all of a database can change or drop one
     Map<String, Boolean> replaces = new TreeMap<>();
     for (String name : claimed.stream().filter(this::differs).toList()) {
-      Doc old = all.remove(name);
+      Doc old = staying.remove(name);
       Doc next = wanted.get(name);
       replaces.merge(text(next == null ? old : next, "db"), old != null, Boolean::logicalOr);
       if (next != null) {
@@ -136,6 +138,9 @@ public final class Logins {
     if (replaces.isEmpty()) {
       return;
     }
+    // the keys of the target's own users are staged only where the merge would drop them otherwise
+    staying.values().removeIf(each -> !replaces.getOrDefault(text(each, "db"), false));
+    all.putAll(staying);
     try (Session session = target.session()) {
       dropStaged(move);
       for (String kind : KINDS) {
@@ -161,7 +166,9 @@ public final class Logins {
   }
 
   private static Namespace staged(String move, String kind) {
-    return new Namespace("admin", Scope.STATE + "." + move + "." + kind + "s");
+    return new Namespace(
+        "admin",
+        kind.equals("user") ? StagedUsers.ofMove(move) : Scope.STATE + "." + move + ".roles");
   }
 
   /** Drops the collections through which they travel, which a killed tool may have left. */
