@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.modify;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.query.ParsedQuery;
@@ -47,7 +49,13 @@ public final class MultiDocumentWrite {
   private RecordIds records;
   private long[] chunk = {};
   private UpdateResult total = UpdateResult.NONE;
-  private OpTime last;
+  private OpTime last = OpTime.NULL;
+
+  /** Whether it has read documents since it last changed one. */
+  private boolean hasReadOn;
+
+  /** The timestamp of its last change. */
+  private long written;
 
   private MultiDocumentWrite(
       Environment environment,
@@ -98,6 +106,7 @@ public final class MultiDocumentWrite {
   private void nextChunk() {
     try {
       if (chunk.length == 0) {
+        hasReadOn |= records.readsOn();
         chunk = records.next(CHUNK);
       }
       if (chunk.length > 0) {
@@ -125,6 +134,8 @@ public final class MultiDocumentWrite {
               public void committed(WriteChunk.Outcome outcome, OpTime at) {
                 total = total.plus(outcome.result());
                 last = at;
+                hasReadOn = outcome.result().modified() == 0;
+                written = hasReadOn ? written : at.timestamp();
                 chunk = Arrays.copyOfRange(chunk, outcome.taken(), chunk.length);
                 // not on the lane, which must not wait for the disk
                 environment
@@ -153,7 +164,40 @@ public final class MultiDocumentWrite {
     } else if (total.matched() == 0 && change != null && change.statement().upsert()) {
       upsert();
     } else {
-      listener.committed(total, last == null ? environment.lane().durabilityTarget() : last);
+      succeed();
+    }
+  }
+
+  private void succeed() {
+    OpTime at;
+    try {
+      at = reliedOn();
+    } catch (TapdbException closed) {
+      listener.failed(closed);
+      return;
+    }
+    listener.committed(total, at);
+  }
+
+  /**
+   * The newest entry that the result depends on. That is its own last one, unless it has read on
+   * and others have changed the same collection meanwhile.
+   */
+  private OpTime reliedOn() {
+    if (total.modified() == 0) {
+      return environment.lane().durabilityTarget();
+    }
+    if (!hasReadOn || last.equals(OpTime.NULL)) {
+      return last;
+    }
+    try (ReadView view = environment.views().get()) {
+      CollectionEntry collection = view.catalog().find(query.request().namespace());
+      long changed =
+          collection == null ? 0 : view.snapshot().totals(collection.recordTable()).changed();
+      // a collection that was dropped or replaced no longer tells
+      return Long.compareUnsigned(changed, written) < 0
+          ? environment.lane().durabilityTarget()
+          : new OpTime(changed, last.term());
     }
   }
 

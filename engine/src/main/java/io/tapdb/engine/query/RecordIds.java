@@ -29,6 +29,7 @@ public final class RecordIds implements AutoCloseable {
   private long[] collected = {};
   private int count;
   private int at;
+  private boolean scannedAll;
 
   private RecordIds(Reader reader, long lastRecordId) {
     this.reader = reader;
@@ -70,6 +71,7 @@ public final class RecordIds implements AutoCloseable {
         }
         collected[count++] = row.recordId;
       }
+      stage.reportTo(reader.operation());
     }
     reader.detach();
     return true;
@@ -77,7 +79,7 @@ public final class RecordIds implements AutoCloseable {
 
   /** The next records, at most that many; an empty array after the last one. */
   public long[] next(int max) {
-    if (scan != null) {
+    if (readsOn()) {
       return nextOfScan(max);
     }
     long[] chunk = Arrays.copyOfRange(collected, at, Math.min(count, at + max));
@@ -97,9 +99,16 @@ public final class RecordIds implements AutoCloseable {
         break;
       }
     }
+    scan.reportTo(reader.operation());
     scan.detach();
     reader.detach();
+    scannedAll = found < max;
     return Arrays.copyOf(chunk, found);
+  }
+
+  /** Whether {@link #next} still has to read the collection. */
+  public boolean readsOn() {
+    return scan != null && !scannedAll;
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class Acknowledgement {
    * Runs the report when the write concern is satisfied or has failed; the reply then has the
    * error. If the report throws, on whichever thread, only the request fails.
    *
-   * @param at the optime of the write
+   * @param at the optime of the write, which is also the {@code operationTime} of the reply
    */
   public void after(Invocation invocation, WriteConcern concern, OpTime at, Runnable reporting) {
     Runnable report = () -> invocation.guarded(reporting);
@@ -78,6 +78,7 @@ public final class Acknowledgement {
       report.run();
       return;
     }
+    invocation.pendingReply().acknowledges(at);
     if (!concern.acknowledged() || at.equals(OpTime.NULL)) {
       report.run();
       return;
@@ -99,6 +100,21 @@ public final class Acknowledgement {
     } else {
       others.await(concern, at, invocation.operation(), error -> report(invocation, error, report));
     }
+  }
+
+  /**
+   * The same for a request that has written nothing and waits for an older entry, which it has
+   * read. Its reply has the time of the present.
+   */
+  public void afterRead(Invocation invocation, WriteConcern concern, OpTime at, Runnable report) {
+    after(
+        invocation,
+        concern,
+        at,
+        () -> {
+          invocation.pendingReply().acknowledges(OpTime.NULL);
+          report.run();
+        });
   }
 
   private void afterOwn(Invocation invocation, WriteConcern concern, OpTime at, Runnable report) {

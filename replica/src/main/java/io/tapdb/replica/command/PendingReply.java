@@ -4,6 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.slow.Secrets;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ final class PendingReply {
   private volatile boolean showsCommittedOnly;
   private volatile Doc addition = Doc.EMPTY;
   private volatile Proof proof;
+  private volatile OpTime acknowledged = OpTime.NULL;
 
   /** A condition that has to hold before a read may reply. */
   interface Proof {
@@ -91,6 +93,18 @@ final class PendingReply {
 
   boolean isCommittedOnly() {
     return showsCommittedOnly;
+  }
+
+  void acknowledges(OpTime at) {
+    acknowledged = at;
+  }
+
+  /**
+   * The last entry that a write has made or, if it ended by changing nothing, relied on. It is
+   * {@link OpTime#NULL} for a read, and for a write that is not in the oplog.
+   */
+  OpTime acknowledged() {
+    return acknowledged;
   }
 
   /** True for the first caller only, who then calls {@link #succeed} or {@link #fail}. */

@@ -3,12 +3,12 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.RunningOperation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * Runs a command within a request, as if its client had sent it: the same privileges are needed,
@@ -34,13 +34,19 @@ public final class ReplayDispatcher {
     this.steps = new Steps(all, node.bugs());
   }
 
-  /**
-   * Runs a command; to be called on a worker.
-   *
-   * @param then gets the reply, and the failure or null; on a thread that it must not block
-   */
-  public void run(
-      Invocation request, ReplayedCommand command, BiConsumer<Doc, TapdbException> then) {
+  /** Takes the outcome of a command, on a thread that it must not block. */
+  public interface Outcome {
+    /**
+     * Called once.
+     *
+     * @param failure null if the command succeeded
+     * @param at the entry that its reply acknowledges, or {@link OpTime#NULL}
+     */
+    void ended(Doc reply, TapdbException failure, OpTime at);
+  }
+
+  /** Runs a command; to be called on a worker. */
+  public void run(Invocation request, ReplayedCommand command, Outcome then) {
     steps.run(
         request.replaying(
             command,
@@ -48,7 +54,7 @@ public final class ReplayDispatcher {
                 request.guarded(
                     () -> {
                       record(inner, reply, failure);
-                      then.accept(reply, failure);
+                      then.ended(reply, failure, inner.pendingReply().acknowledged());
                     })));
   }
 

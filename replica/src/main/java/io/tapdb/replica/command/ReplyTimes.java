@@ -3,6 +3,7 @@ package io.tapdb.replica.command;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.concern.ReadConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
@@ -16,13 +17,21 @@ public record ReplyTimes(
     ClusterClock clock, NodeData data, Membership member, ReadConcern readConcern) {
   /** Adds the times to a reply. */
   void write(Invocation invocation, DocWriter reply) {
-    if (invocation.pendingReply().includesTimes()) {
-      clock.write(reply, operationTime(invocation));
+    if (!invocation.pendingReply().includesTimes()) {
+      return;
+    }
+    OpTime own = invocation.pendingReply().acknowledged();
+    if (own.equals(OpTime.NULL)) {
+      clock.write(reply, newestRead(invocation));
+    } else {
+      // programs wait for a change event at this time, so it must not be that of a later write
+      clock.advance(data.engine().published().timestamp());
+      clock.write(reply, own.timestamp());
     }
   }
 
   /** The newest entry that the reply may depend on. */
-  private long operationTime(Invocation invocation) {
+  private long newestRead(Invocation invocation) {
     Doc command = invocation.command();
     boolean settled =
         invocation.pendingReply().isCommittedOnly()

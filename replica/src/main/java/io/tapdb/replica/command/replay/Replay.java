@@ -50,6 +50,9 @@ final class Replay extends TaskChain {
   /** The end of the oplog when it was last looked at. */
   private OpTime last;
 
+  /** What the latest task has written or relied on, if that is known. */
+  private OpTime written = OpTime.NULL;
+
   private TapdbException failure;
 
   Replay(
@@ -76,6 +79,7 @@ final class Replay extends TaskChain {
 
   @Override
   protected void run(int index) {
+    written = OpTime.NULL;
     if (calls.isEmpty()) {
       first = end++;
       withData(() -> calls.addAll(translate(entries.get(first))));
@@ -88,7 +92,8 @@ final class Replay extends TaskChain {
     dispatcher.run(
         invocation,
         call.command(),
-        (reply, refusal) -> {
+        (reply, refusal, at) -> {
+          written = at;
           ended(call, reply, refusal);
           proceed();
         });
@@ -212,7 +217,8 @@ final class Replay extends TaskChain {
               ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
               "there was an election meanwhile, so applied entries may have been rolled back"));
     } else {
-      services.acknowledgement().after(invocation, concern, last, this::reply);
+      OpTime at = failure == null && !written.equals(OpTime.NULL) ? written : last;
+      services.acknowledgement().after(invocation, concern, at, this::reply);
     }
   }
 

@@ -48,6 +48,7 @@ public final class CommitTransactionCommand extends Command {
   public void run(Invocation invocation) {
     Arguments.strict(invocation.command(), Set.of("recoveryToken"));
     WriteConcern concern = acknowledgement.concern(invocation);
+    OpTime before = data.engine().published();
     invocation
         .requireTransactionUse()
         .commit(
@@ -57,7 +58,11 @@ public final class CommitTransactionCommand extends Command {
               @Override
               public void committed(OpTime at) {
                 invocation.noteWritten();
-                acknowledgement.after(invocation, concern, at, invocation::replyOk);
+                if (at.isAfter(before)) {
+                  acknowledgement.after(invocation, concern, at, invocation::replyOk);
+                } else {
+                  acknowledgement.afterRead(invocation, concern, at, invocation::replyOk);
+                }
               }
 
               @Override
