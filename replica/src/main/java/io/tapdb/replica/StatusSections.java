@@ -19,6 +19,7 @@ import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.RequestHooks;
+import io.tapdb.replica.parameter.Compatibility;
 import io.tapdb.replica.port.ProcessFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,7 @@ final class StatusSections {
     sections.add(new Section("catalogStats", true, new CatalogStatus(node.data())::write));
     sections.add(new Section("connections", true, requests::connections));
     sections.add(new Section("disk", true, into -> disk(node.process().disk(), into)));
+    sections.add(new Section(Compatibility.ID, true, hooks.compatibility()::status));
     sections.add(new Section("flowControl", true, into -> hooks.flow().status().write(into)));
     sections.add(new Section("globalLock", true, requests::clients));
     sections.add(new Section("links", true, links::status));

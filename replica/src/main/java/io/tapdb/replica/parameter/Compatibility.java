@@ -4,6 +4,7 @@ package io.tapdb.replica.parameter;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.replica.data.NodeData;
@@ -44,6 +45,14 @@ public final class Compatibility {
   /** The version as far as this node knows. */
   public String version() {
     return version.get();
+  }
+
+  /** Writes its section of {@code serverStatus}; a change of version takes no time. */
+  public void status(DocWriter into) {
+    String[] parts = version().split("\\.", -1);
+    into.put("major", Integer.parseInt(parts[0]))
+        .put("minor", Integer.parseInt(parts[1]))
+        .put("transitioning", 0);
   }
 
   /** Whether this version has flow control. */
