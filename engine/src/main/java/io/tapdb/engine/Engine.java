@@ -39,7 +39,7 @@ import java.util.function.Supplier;
  * {@link EngineMaintenance#maintain}.
  */
 public final class Engine implements AutoCloseable {
-  /** Budgets for local data. Each local write is flushed immediately, so little is needed. */
+  /** Budgets for local data. Local writes are flushed immediately or soon, so little is needed. */
   static final StoreSettings LOCAL_STORE = new StoreSettings(1 << 20, 4 << 20, 64 << 20, 0, 0);
 
   private static final long LOCAL_TERM = 0;
@@ -139,7 +139,7 @@ public final class Engine implements AutoCloseable {
     return new DataSet(store, catalogs, lane, journal, journal instanceof LocalJournal);
   }
 
-  /** Every write of local data is flushed immediately, so nothing is ever spilled. */
+  /** Local data are flushed while they are few, so nothing is ever spilled. */
   static SpillStore noScratch() {
     return new SpillStore() {
       @Override

@@ -22,6 +22,7 @@ public final class EngineMaintenance {
   private final DataSet replicated;
   private final DataSet local;
   private final LocalJournal localJournal;
+  private volatile boolean holdsWrites;
 
   EngineMaintenance(
       EnginePorts ports, DataSet replicated, DataSet local, LocalJournal localJournal) {
@@ -76,6 +77,7 @@ public final class EngineMaintenance {
   /** Seals the active memtable, so that everything written so far can be flushed. */
   public void seal() {
     replicated.lane().runBetweenWrites(replicated.store()::seal);
+    local.lane().runBetweenWrites(localJournal::flushDeferred);
   }
 
   /**
@@ -92,17 +94,25 @@ public final class EngineMaintenance {
             () -> {
               replicated.store().seal();
               if (hold) {
+                holdsWrites = true;
                 replicated.lane().hold(true);
                 local.lane().hold(true);
               }
+              local.lane().runBetweenWrites(localJournal::flushDeferred);
               sealed.accept(replicated.store().lastPut());
             });
   }
 
   /** Resumes writes that were held when the memtable was sealed. */
   public void releaseWrites() {
+    holdsWrites = false;
     replicated.lane().hold(false);
     local.lane().hold(false);
+  }
+
+  /** Whether writes wait for {@link #releaseWrites}. */
+  public boolean holdsWrites() {
+    return holdsWrites;
   }
 
   /** Whether writes, or entries from another member, wait until something is flushed or spilled. */
@@ -149,6 +159,7 @@ public final class EngineMaintenance {
       }
       List<Integer> onDisk =
           found.tables().stream().filter(table -> !Tables.isInMemory(table)).toList();
+      local.lane().runBetweenWrites(localJournal::flushDeferred);
       return new CollectionCompaction(
           set, set == local ? ports.localStore() : ports.stableStore(), onDisk);
     }

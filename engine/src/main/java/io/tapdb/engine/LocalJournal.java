@@ -2,7 +2,9 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.oplog.DiskFullException;
@@ -15,13 +17,24 @@ import java.time.InstantSource;
  * The journal of data that are not in the log. It keeps no entries; instead each write is flushed
  * to the store on disk before its lane continues with the next.
  *
+ * <p>Records of the profiler are the exception, since replies wait for them and a crash may lose
+ * them. They stay in memory until there are many, or until the next flush.
+ *
  * <p>If the disk is full, a write that was already applied stays in memory and is retried later;
  * its client gets an error that it is not on disk, and other writes are refused until it is.
  */
 final class LocalJournal implements Journal {
+  private static final long MAX_DEFERRED_BYTES = 256 << 10;
+
   private final VersionStore store;
   private final InstantSource clock;
   private volatile boolean behind;
+
+  /** The size of the entries since the last flush; lane only, like the two flags. */
+  private long deferredBytes;
+
+  private boolean hasProfiled;
+  private boolean hasWrittenOther;
 
   LocalJournal(VersionStore store, InstantSource clock) {
     this.store = store;
@@ -35,7 +48,13 @@ final class LocalJournal implements Journal {
 
   @Override
   public void append(OpTime opTime, byte[] entry) {
-    // the store itself is durable
+    Doc fields = new Doc(entry);
+    String target = fields.get("ns").string();
+    boolean isRecord = new Namespace("", target.substring(target.indexOf('.') + 1)).isProfile();
+    // deletes wait only with the insert that they make room for
+    hasProfiled |= isRecord && fields.get("op").string().equals("i");
+    hasWrittenOther |= !isRecord;
+    deferredBytes += entry.length;
   }
 
   @Override
@@ -51,6 +70,23 @@ final class LocalJournal implements Journal {
 
   @Override
   public void writeCompleted() {
+    boolean mayWait = hasProfiled && !hasWrittenOther && deferredBytes < MAX_DEFERRED_BYTES;
+    hasProfiled = false;
+    hasWrittenOther = false;
+    if (!mayWait) {
+      flush();
+    }
+  }
+
+  /** Flushes the records of the profiler that are only in memory; lane only. */
+  void flushDeferred() {
+    if (deferredBytes > 0) {
+      flush();
+    }
+  }
+
+  private void flush() {
+    deferredBytes = 0;
     store.seal();
     store.maintenance().advanceStable(store.published());
     var unused = writeThrough();

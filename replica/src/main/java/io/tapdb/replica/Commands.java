@@ -256,7 +256,7 @@ public final class Commands {
   }
 
   private WriteServices writeServices() {
-    return new WriteServices(data, options, acknowledgement, node.counters(), node.workers());
+    return new WriteServices(data, options, acknowledgement, node.counters(), node.workers(), slow);
   }
 
   private List<Command> documents() {

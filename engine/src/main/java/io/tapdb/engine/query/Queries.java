@@ -164,7 +164,9 @@ public final class Queries {
     try {
       long last = first.snapshot().lastRecordId(collection.recordTable());
       ParsedQuery planned = collection.isTimeSeries() ? query.countingOnly() : query;
-      return RecordIds.of(plans.toRun(planned, reader).root(), query.filter(), reader, last);
+      QueryPlan plan = plans.toRun(planned, reader);
+      operation.plan(plan);
+      return RecordIds.of(plan.root(), query.filter(), reader, last);
     } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;

@@ -89,8 +89,9 @@ public final class RequestEnd implements Invocation.Consumer {
     CommandTable.Entry entry = commands.find(ended.command());
     boolean writes = entry != null && entry.command().spec().writes();
     operations.end(ended.operation());
+    Doc profiled = null;
     try {
-      record(ended, writes, reply, failure);
+      profiled = record(ended, writes, reply, failure);
     } catch (RuntimeException bug) {
       // the request has had its effect, and its client waits for the reply
       var unused = bugs.errorFor(String.valueOf(ended.command().firstName()), bug);
@@ -107,22 +108,49 @@ public final class RequestEnd implements Invocation.Consumer {
       sent = admission.withTopology(reply, failure.code());
     }
     counters.bytesOut.add(sent.length());
-    if (ended.mayLoseReply()) {
-      ended.sink().reply(sent);
+    if (profiled == null) {
+      deliver(ended.sink(), sent, ended.mayLoseReply());
     } else {
-      ended.sink().replyInAnyCase(sent);
+      deliverAfter(profiled, ended, sent);
     }
   }
 
-  private void record(Invocation ended, boolean writes, Doc reply, TapdbException failure) {
+  /** A client that has its reply finds the request in the profile. */
+  private void deliverAfter(Doc record, Invocation ended, Doc reply) {
+    ReplySink sink = ended.sink();
+    boolean mayLose = ended.mayLoseReply();
+    Reservation held = operations.memory().operations().open();
+    held.growAnyway((long) record.length() + reply.length());
+    slow.profile(
+        ended.database(),
+        record,
+        () -> {
+          try (held) {
+            deliver(sink, reply, mayLose);
+          }
+        });
+  }
+
+  private static void deliver(ReplySink sink, Doc reply, boolean mayLose) {
+    if (mayLose) {
+      sink.reply(reply);
+    } else {
+      sink.replyInAnyCase(reply);
+    }
+  }
+
+  /** Returns the record for the profile, or null. */
+  private Doc record(Invocation ended, boolean writes, Doc reply, TapdbException failure) {
     if (ended.found() != null) {
       audit.ended(ended.spec().name(), ended.operation(), reply, failure);
     }
+    Doc profiled = null;
     if (ended.clearance() != Clearance.NONE) {
       // otherwise any client could fill the profile and the statistics
-      slow.ended(ended.operation(), writes, reply, failure);
+      profiled = slow.ended(ended.operation(), writes, reply, failure);
     }
     ValidationFields.log(ended, bugs.log());
+    return profiled;
   }
 
   /** A failed statement ends its transaction. */

@@ -35,6 +35,7 @@ public final class RunningOperation implements Operation {
   private volatile boolean ended;
   private volatile Object plan = "";
   private volatile boolean longPoll;
+  private boolean profiledInParts;
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
   private final WorkMeter meter = new WorkMeter(this);
@@ -197,6 +198,15 @@ public final class RunningOperation implements Operation {
 
   public boolean isLongPoll() {
     return longPoll;
+  }
+
+  /** Notes that the profiler has been given its statements, which stand for it. */
+  public void markProfiledInParts() {
+    profiledInParts = true;
+  }
+
+  public boolean isProfiledInParts() {
+    return profiledInParts;
   }
 
   /** Removes the deadline, for commands where it only limits how long to wait for data. */

@@ -87,8 +87,13 @@ public final class OperationRecord {
     times(into);
     into.put("responseLength", reply.length())
         .put("protocol", "op_msg")
-        .put("millis", nanos / NANOS_PER_MILLI)
-        .putDate("ts", nowMillis)
+        .put("millis", nanos / NANOS_PER_MILLI);
+    return withSender(operation, nowMillis, into);
+  }
+
+  /** Completes a document of {@code system.profile} with its time, its client and its user. */
+  static Doc withSender(RunningOperation operation, long nowMillis, DocWriter into) {
+    into.putDate("ts", nowMillis)
         .put("client", operation.connection().remote())
         .put("appName", operation.connection().appName());
     Identity user = operation.identity();
@@ -138,6 +143,7 @@ public final class OperationRecord {
         put("nMatched", n, into);
         put("nModified", reply.get("nModified"), into);
       }
+      case "findAndModify", "findandmodify" -> modified(into);
       case "bulkWrite" -> {
         put("ninserted", reply.get("nInserted"), into);
         put("nMatched", reply.get("nMatched"), into);
@@ -148,10 +154,30 @@ public final class OperationRecord {
     }
     into.put("reslen", reply.length());
     if (failure != null) {
-      into.put("ok", 0)
-          .put("errMsg", failure.getMessage())
-          .put("errName", failure.code().codeName())
-          .put("errCode", failure.code().code());
+      failure(failure, failure.getMessage(), into);
+    }
+  }
+
+  /** Writes the fields that tell of an error. */
+  static void failure(TapdbException failure, String message, DocWriter into) {
+    into.put("ok", 0)
+        .put("errMsg", message)
+        .put("errName", failure.code().codeName())
+        .put("errCode", failure.code().code());
+  }
+
+  /** A reply does not say whether a {@code findAndModify} has changed the document it matched. */
+  private void modified(DocWriter into) {
+    Value outcome = reply.get("lastErrorObject");
+    if (!outcome.isDocument()) {
+      return;
+    }
+    Value existing = outcome.doc().get("updatedExisting");
+    if (existing.isMissing()) {
+      put("ndeleted", outcome.doc().get("n"), into);
+    } else {
+      into.put("nMatched", existing.bool() ? 1L : 0L)
+          .put("nUpserted", outcome.doc().has("upserted") ? 1L : 0L);
     }
   }
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.slow;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
-import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.Writes;
-import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.Workers;
 import java.util.ArrayDeque;
@@ -16,20 +15,16 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Writes operation records to {@code system.profile} asynchronously, in batches. If too many
- * records wait, the newest are dropped. Thread-safe.
+ * Writes operation records to {@code system.profile} on workers, in batches. A request waits for
+ * its record without a thread, so there are no more waiting records than requests. Thread-safe.
  */
 final class ProfileWriter {
-  private static final int MAX_WAITING = 1000;
-  private static final int MAX_WAITING_BYTES = 8 << 20;
-
-  private record Waiting(Namespace into, Doc document) {}
+  private record Waiting(Namespace into, Doc document, Runnable then) {}
 
   private final NodeData data;
   private final Profiles profiles;
   private final Workers workers;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
-  private long waitingBytes;
   private boolean writing;
 
   ProfileWriter(NodeData data, Profiles profiles, Workers workers) {
@@ -38,13 +33,14 @@ final class ProfileWriter {
     this.workers = workers;
   }
 
-  void write(String database, Doc document) {
+  /**
+   * Writes a record.
+   *
+   * @param then runs on a worker when readers see the record, or when it could not be written
+   */
+  void write(String database, Doc document, Runnable then) {
     synchronized (this) {
-      if (waiting.size() >= MAX_WAITING || waitingBytes + document.length() > MAX_WAITING_BYTES) {
-        return;
-      }
-      waiting.add(new Waiting(Namespace.profile(database), document));
-      waitingBytes += document.length();
+      waiting.add(new Waiting(Namespace.profile(database), document, then));
       if (writing) {
         return;
       }
@@ -55,7 +51,7 @@ final class ProfileWriter {
 
   private void next() {
     Namespace into;
-    List<Doc> documents = new ArrayList<>();
+    List<Waiting> batch = new ArrayList<>();
     synchronized (this) {
       if (waiting.isEmpty()) {
         writing = false;
@@ -63,42 +59,50 @@ final class ProfileWriter {
       }
       into = waiting.peek().into();
       while (!waiting.isEmpty() && waiting.peek().into().equals(into)) {
-        Doc document = waiting.remove().document();
-        waitingBytes -= document.length();
-        documents.add(document);
+        batch.add(waiting.remove());
       }
     }
-    boolean open = data.use(() -> insert(into, documents));
-    if (!open) {
-      workers.execute(this::next);
+    List<Doc> documents = batch.stream().map(Waiting::document).toList();
+    // a failed profile write must not affect any operation
+    Runnable done = () -> workers.execute(() -> release(batch));
+    try {
+      if (!data.use(() -> insert(into, documents, done))) {
+        done.run();
+      }
+    } catch (TapdbException refused) {
+      done.run();
     }
+  }
+
+  private void release(List<Waiting> batch) {
+    batch.forEach(each -> each.then().run());
+    next();
   }
 
   /**
    * Writes them, unless the collection was dropped with its database, which ends profiling there.
    */
-  private void insert(Namespace into, List<Doc> documents) {
+  private void insert(Namespace into, List<Doc> documents, Runnable done) {
     if (!data.engine().listings().isCapped(into)) {
       profiles.level(into.database(), Profiles.OFF);
-      workers.execute(this::next);
+      done.run();
       return;
     }
     data.engine()
         .writes()
         .insert(
-            into, documents, false, new Writes.Call(Operation.UNSTOPPABLE, false), new Written());
+            into,
+            documents,
+            false,
+            new Writes.Call(this::refuseIfLocked, false),
+            WriteListener.of((result, at) -> done.run(), failure -> done.run()));
   }
 
-  private final class Written implements WriteListener<InsertResult> {
-    @Override
-    public void committed(InsertResult result, OpTime at) {
-      workers.execute(ProfileWriter.this::next);
-    }
-
-    @Override
-    public void failed(RuntimeException failure) {
-      // a failed profile write must not affect any operation
-      workers.execute(ProfileWriter.this::next);
+  /** Under the lock of {@code fsync} a write would wait, and with it reads and the unlocking. */
+  private void refuseIfLocked() {
+    if (data.engine().maintenance().holdsWrites()) {
+      throw new TapdbException(
+          ErrorCode.INTERRUPTED, "nothing is profiled while writes are locked");
     }
   }
 }

@@ -12,6 +12,7 @@ import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.Workers;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -89,8 +90,9 @@ public final class SlowOperations {
    *
    * @param writes whether it was a write
    * @param failure null if it succeeded
+   * @return its record, which has to be passed to {@link #profile}; null if it is not profiled
    */
-  public void ended(RunningOperation operation, boolean writes, Doc reply, TapdbException failure) {
+  public Doc ended(RunningOperation operation, boolean writes, Doc reply, TapdbException failure) {
     if (!writes) {
       operation.ended(OperationTimes.Part.PLAN);
     }
@@ -102,37 +104,62 @@ public final class SlowOperations {
       keysExamined.add(operation.keysExamined());
       documentsExamined.add(operation.documentsExamined());
     }
-    boolean slow = nanos >= parameters.slowOpThresholdMs.get() * NANOS_PER_MILLI;
+    boolean slow = isSlow(nanos);
     boolean verbose = log.verbosity(component(name)) > 0;
-    if (slow || verbose || profiles.any()) {
-      look(new OperationRecord(operation, reply, failure, nanos), operation, slow, verbose);
-    }
+    return slow || verbose || profiles.any()
+        ? look(new OperationRecord(operation, reply, failure, nanos), operation, slow, verbose)
+        : null;
   }
 
-  private void look(
+  /**
+   * Writes a record to the profile of a database.
+   *
+   * @param then runs on a worker when readers see the record, or when it could not be written
+   */
+  public void profile(String database, Doc record, Runnable then) {
+    writer.write(database, record, then);
+  }
+
+  /** Begins to profile a request statement by statement; null while nothing is profiled. */
+  public StatementProfile statements(RunningOperation operation) {
+    return profiles.any() ? new StatementProfile(this, operation) : null;
+  }
+
+  /** The record of a statement that took so long, made for the present time; null for none. */
+  Doc selected(String database, long nanos, LongFunction<Doc> record) {
+    int level = profiles.level(database);
+    return level == Profiles.ALL || (level == Profiles.SLOW && isWanted(record, isSlow(nanos)))
+        ? record.apply(clock.millis())
+        : null;
+  }
+
+  private boolean isSlow(long nanos) {
+    return nanos >= parameters.slowOpThresholdMs.get() * NANOS_PER_MILLI;
+  }
+
+  private Doc look(
       OperationRecord record, RunningOperation operation, boolean slow, boolean verbose) {
     String name = String.valueOf(operation.command().firstName());
     if (NEVER.contains(name) || name.startsWith("replSet") || name.startsWith("_replSet")) {
-      return;
+      return null;
     }
-    Profiles.Filter filter = profiles.filter();
-    boolean wanted =
-        filter == null
-            ? slow && random.nextDouble() < parameters.slowOpSampleRate.get()
-            : selects(filter, record, slow);
+    boolean wanted = isWanted(record::document, slow);
     if ((wanted || verbose) && record.hasResult()) {
       log.info(component(name), LOG_SLOW, "Slow query", record.line());
     }
-    int level = profiles.level(operation.database());
-    boolean own = OperationRecord.namespace(operation).endsWith(".system.profile");
-    if (!own && (level == Profiles.ALL || (level == Profiles.SLOW && wanted))) {
-      writer.write(operation.database(), record.document(clock.millis()));
-    }
+    int level = operation.isProfiledInParts() ? Profiles.OFF : profiles.level(operation.database());
+    return level == Profiles.ALL || (level == Profiles.SLOW && wanted)
+        ? record.document(clock.millis())
+        : null;
   }
 
-  private boolean selects(Profiles.Filter filter, OperationRecord record, boolean slow) {
+  private boolean isWanted(LongFunction<Doc> record, boolean slow) {
+    Profiles.Filter filter = profiles.filter();
+    if (filter == null) {
+      return slow && random.nextDouble() < parameters.slowOpSampleRate.get();
+    }
     try {
-      return filter.test().test(record.document(clock.millis()));
+      return filter.test().test(record.apply(clock.millis()));
     } catch (TapdbException undecided) {
       // an expression of the filter does not fit this operation, whose reply has yet to be sent
       return slow;

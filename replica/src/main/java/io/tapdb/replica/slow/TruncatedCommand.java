@@ -11,18 +11,24 @@ import io.tapdb.document.bson.FieldCursor;
  * costs no more than a small one.
  */
 public final class TruncatedCommand {
-  private static final int MAX_BYTES = 4096;
+  /** The size of the largest command that is shown complete. */
+  public static final int MAX_BYTES = 4096;
 
   private TruncatedCommand() {}
 
   /** Writes the command as a field with that name. */
   public static void write(String name, Doc command, DocWriter into) {
-    if (command.length() <= MAX_BYTES) {
-      into.put(name, Secrets.mask(command));
+    writePart(name, command, command, into);
+  }
+
+  /** Writes a part of a command, such as a statement, masked as the command would be. */
+  static void writePart(String name, Doc command, Doc part, DocWriter into) {
+    if (part.length() <= MAX_BYTES) {
+      into.put(name, Secrets.maskBeginning(command, part));
       return;
     }
     DocWriter beginning = new DocWriter(2 * MAX_BYTES);
-    copy(command, MAX_BYTES, beginning);
+    copy(part, MAX_BYTES, beginning);
     String text = Secrets.maskBeginning(command, beginning.build()).toString();
     into.open(name)
         .put("$truncated", text.substring(0, Math.min(text.length(), MAX_BYTES)))

@@ -74,9 +74,14 @@ public final class BulkWriteCommand extends Command {
     private final Doc cursor;
     private final WriteConcern concern;
     private final BulkResults results;
+
+    /** Null while nothing is profiled. */
+    private final ProfiledStatements profile;
+
     private OpTime last = OpTime.NULL;
 
     Run(Invocation invocation, List<BulkStep> steps, Arguments arguments, WriteConcern concern) {
+
       super(invocation.guarding(services.workers()));
       this.invocation = invocation;
       this.steps = steps;
@@ -86,6 +91,7 @@ public final class BulkWriteCommand extends Command {
       // bad options fail before anything is written
       var unused = CursorReplies.batchSizeOfList(invocation, cursor);
       this.concern = concern;
+      this.profile = ProfiledStatements.of(invocation, services.slow(), "ops");
       this.results =
           new BulkResults(arguments.flag("errorsOnly", false), invocation.operation().memory());
     }
@@ -145,7 +151,11 @@ public final class BulkWriteCommand extends Command {
           invocation.noteWritten();
           taker.accept(result);
           relyOn(at);
-          proceed();
+          if (profile == null) {
+            proceed();
+          } else {
+            profile.succeeded(step.first(), step.namespace(), result, () -> proceed());
+          }
         }
 
         @Override
@@ -160,11 +170,19 @@ public final class BulkWriteCommand extends Command {
       };
     }
 
+    private void failed(BulkStep step, RuntimeException failure) {
+      if (profile != null && failure instanceof TapdbException refused) {
+        profile.failed(step.first(), step.namespace(), refused, () -> addError(step, refused));
+      } else {
+        addError(step, failure);
+      }
+    }
+
     /**
      * The errors of single documents are in the result of an insert, so a failed insert ends the
      * request.
      */
-    private void failed(BulkStep step, RuntimeException failure) {
+    private void addError(BulkStep step, RuntimeException failure) {
       if (!(step instanceof BulkStep.Insert)
           && failure instanceof TapdbException refused
           && StatementChain.isOfStatement(refused)) {

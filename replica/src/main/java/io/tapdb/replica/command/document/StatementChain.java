@@ -26,13 +26,18 @@ import java.util.concurrent.atomic.LongAdder;
  */
 abstract class StatementChain<S, R> extends TaskChain {
 
-  /** A parsed request. */
+  /**
+   * A parsed request.
+   *
+   * @param profile null while nothing is profiled
+   */
   record Request<S>(
       Invocation invocation,
       Namespace namespace,
       List<S> statements,
       boolean ordered,
-      WriteConcern concern) {}
+      WriteConcern concern,
+      ProfiledStatements profile) {}
 
   private final Writes writes;
   private final Acknowledgement acknowledgement;
@@ -101,7 +106,11 @@ abstract class StatementChain<S, R> extends TaskChain {
           repeated.add(invocation.statement(index));
         }
         relyOn(at);
-        proceed();
+        if (request.profile() == null) {
+          proceed();
+        } else {
+          request.profile().succeeded(index, request.namespace(), result, () -> proceed());
+        }
       }
 
       @Override
@@ -112,6 +121,14 @@ abstract class StatementChain<S, R> extends TaskChain {
   }
 
   private void fail(int index, RuntimeException failure) {
+    if (request.profile() != null && failure instanceof TapdbException refused) {
+      request.profile().failed(index, request.namespace(), refused, () -> addError(index, refused));
+    } else {
+      addError(index, failure);
+    }
+  }
+
+  private void addError(int index, RuntimeException failure) {
     if (isOfStatement(failure)) {
       errors.add(index, (TapdbException) failure);
       relyOn(writes.durabilityTarget(request.namespace()));

@@ -82,6 +82,8 @@ abstract class StatementCommand<S> extends Command {
       read.add(read(invocation, namespace, statement, let));
     }
     boolean ordered = arguments.flag("ordered", true);
-    chain(new StatementChain.Request<>(invocation, namespace, read, ordered, concern)).start();
+    ProfiledStatements profile = ProfiledStatements.of(invocation, services.slow(), list);
+    chain(new StatementChain.Request<>(invocation, namespace, read, ordered, concern, profile))
+        .start();
   }
 }
