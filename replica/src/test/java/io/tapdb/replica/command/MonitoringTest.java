@@ -54,6 +54,7 @@ class MonitoringTest {
           admin | lockInfo: 1 | lockInfo | []
           admin | listCommands: 1, other: 1 | commands.find.apiVersions | ["1"]
           admin | serverStatus: 1 | catalogStats.views | 1
+          admin | serverStatus: 1 | featureCompatibilityVersion.major | 8
           test | profile: 0, slowms: null | slowms | 100
           test | profile: 0, sampleRate: [] | code | 14
           test | dbHash: 1, collections: 7 | ok | 1.0
