@@ -25,9 +25,9 @@ final class DiffWriter {
    * What MongoDB counts for {@code {$v: 2, diff: …}} around the diff. It decides whether streams
    * show an update or a replacement.
    */
-  private static final int WRAPPING = 15;
+  static final int WRAPPING = 15;
 
-  private static final char REPLACEMENT_CHARACTER = 0xFFFD;
+  static final char REPLACEMENT_CHARACTER = 0xFFFD;
 
   /** The paths that the diff follows; null to write as few bytes as possible. */
   private final PathNode paths;

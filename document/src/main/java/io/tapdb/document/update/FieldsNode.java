@@ -62,6 +62,11 @@ final class FieldsNode implements PathNode {
     return children;
   }
 
+  /** Whether a child is for the array index that the filter matched. */
+  boolean hasMatched() {
+    return matched != null;
+  }
+
   /** The node for a field or array element, or null. */
   PathNode child(FieldCursor field) {
     int i = names.find(field);

@@ -70,6 +70,11 @@ final class IncMul extends Modifier {
     return result.type() == old.type() && Numbers.compare(result, old) == 0 ? old : result;
   }
 
+  @Override
+  boolean rewrites(Value old) {
+    return old.isNumber() && Numbers.isNaN(old);
+  }
+
   private String name() {
     return sum ? "$inc" : "$mul";
   }

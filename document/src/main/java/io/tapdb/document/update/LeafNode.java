@@ -18,6 +18,9 @@ record LeafNode(String path, int parts, Modifier modifier) implements PathNode {
   public Value apply(Value old, UpdateRun run) {
     Value now = modifier.apply(old, run);
     run.meter().pass((long) old.length() + now.length());
+    if (modifier.rewrites(old)) {
+      run.noteRewrite();
+    }
     if (now == old || now.sameBytes(old)) {
       return old;
     }

@@ -84,7 +84,7 @@ public record LoggedUpdate(Doc logged, UpdateOptions options) implements Update 
 
   @Override
   public Doc diff(Doc before, Doc after) {
-    return isReplacement() ? null : DocDiff.between(before, after);
+    return isReplacement() || before.sameBytes(after) ? null : DocDiff.between(before, after);
   }
 
   @Override

@@ -21,6 +21,11 @@ abstract class Modifier {
    */
   abstract Value apply(Value old, UpdateRun run);
 
+  /** Whether MongoDB counts its work on that value as a change even if the result is equal. */
+  boolean rewrites(Value old) {
+    return false;
+  }
+
   /** Whether it creates the field if it does not exist, rather than only changing existing ones. */
   boolean creates() {
     return true;

@@ -3,6 +3,7 @@ package io.tapdb.document.update;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 
 /**
@@ -27,11 +28,13 @@ final class OperatorUpdate implements Update {
     FieldsNode tree = context.inserting() ? onInsert : onUpdate;
     Value was = Value.of(old);
     Value now;
+    boolean rewritten;
     try (UpdateRun run = new UpdateRun(old, context, operation)) {
       now = tree.apply(was, run);
+      rewritten = run.hasRewritten();
     }
     if (now == was || now.sameBytes(was)) {
-      return old;
+      return rewritten ? new DocWriter(old.length()).copyAll(old).build() : old;
     }
     if (now.length() > context.limits().maxBytes()) {
       throw UpdateRun.tooLarge(context);
@@ -41,7 +44,8 @@ final class OperatorUpdate implements Update {
 
   @Override
   public Doc diff(Doc before, Doc after) {
-    return DiffWriter.along(onUpdate, before, after);
+    Doc diff = DiffWriter.along(onUpdate, before, after);
+    return diff != null && diff.isEmpty() ? EqualDiff.along(onUpdate, Value.of(after)) : diff;
   }
 
   @Override

@@ -64,6 +64,11 @@ final class Push extends Modifier {
   }
 
   @Override
+  boolean rewrites(Value old) {
+    return !added.isEmpty() || (clauses.sort() != null && old.isArray() && !old.doc().isEmpty());
+  }
+
+  @Override
   boolean hasAppended(Doc before, Doc after) {
     return !before.isEmpty()
         && clauses.sort() == null

@@ -19,7 +19,9 @@ record Replacement(Doc document) implements Update {
   }
 
   /**
-   * The new document with the {@code _id} of the old one, or the old document if they are equal.
+   * The new document with the {@code _id} of the old one. As in MongoDB, only a replacement that
+   * has the bytes of the old document as it was sent changes nothing, and gives that document
+   * itself.
    */
   static Doc replace(Doc old, Doc replacement, UpdateContext context) {
     DocumentShape shape = DocumentShape.of(replacement);
@@ -47,7 +49,7 @@ record Replacement(Doc document) implements Update {
     Doc result =
         ready ? replacement : DocumentShape.withIdFirst(replacement, id, context.timestamps());
     if (result.sameBytes(old)) {
-      return old;
+      return replacement.isEmpty() || replacement.sameBytes(old) ? old : result;
     }
     if (result.length() > context.limits().maxBytes()) {
       throw UpdateRun.tooLarge(context);

@@ -13,7 +13,7 @@ record Transformation(UnaryOperator<Doc> transform) implements Update {
 
   @Override
   public Doc diff(Doc before, Doc after) {
-    return DocDiff.between(before, after);
+    return before.sameBytes(after) ? EqualDiff.ofId(after) : DocDiff.between(before, after);
   }
 
   @Override

@@ -14,6 +14,12 @@ final class Unset extends Modifier {
     return Value.MISSING;
   }
 
+  /** An element that is null already is set to null again. */
+  @Override
+  boolean rewrites(Value old) {
+    return !old.isMissing();
+  }
+
   @Override
   boolean creates() {
     return false;

@@ -8,7 +8,9 @@ import java.util.function.UnaryOperator;
 /** A parsed update. Immutable and thread-safe. */
 public interface Update {
   /**
-   * Returns the document after the update: {@code old} itself when nothing changes.
+   * Returns the document after the update: {@code old} itself when it does not count as modified.
+   * In a few cases MongoDB counts a document that stays as it was; the result is then an equal
+   * copy.
    *
    * @throws io.tapdb.document.TapdbException when the update cannot be applied to this document
    */

@@ -43,6 +43,7 @@ final class UpdateRun implements AutoCloseable {
   private int depth;
 
   private int lookups;
+  private boolean rewritten;
   private Map<String, Value> fields;
 
   UpdateRun(Doc root, UpdateContext context, Operation operation) {
@@ -79,6 +80,16 @@ final class UpdateRun implements AutoCloseable {
 
   UpdateContext context() {
     return context;
+  }
+
+  /** Notes that an operator has written a value that was there already. */
+  void noteRewrite() {
+    rewritten = true;
+  }
+
+  /** Whether the document counts as modified even if it stays as it was. */
+  boolean hasRewritten() {
+    return rewritten;
   }
 
   void enter(String field) {

@@ -51,7 +51,7 @@ class ArrayOperatorsTest {
   void pushCutsFromEitherEnd() {
     table(
         """
-        {a: [1, 2, 3]} | {$push: {a: {$each: [4], $slice: 3}}}          | same
+        {a: [1, 2, 3]} | {$push: {a: {$each: [4], $slice: 3}}}          | equal
         {a: [1, 2, 3]} | {$push: {a: {$each: [4], $slice: -3}}}         | {a: [2, 3, 4]}
         {a: [1, 2, 3]} | {$push: {a: {$each: [4], $slice: 0}}}          | {a: []}
         {a: [1, 2, 3]} | {$push: {a: {$each: [4], $slice: 9}}}          | {a: [1, 2, 3, 4]}
@@ -74,7 +74,7 @@ class ArrayOperatorsTest {
         {a: [{x: {y: 2}}, 5, {x: {y: 1}}]} | {$push: {a: {$each: [], $sort: {'x.y': 1}}}} | {a: [5, {x: {y: 1}}, {x: {y: 2}}]}
         {a: [{x: [5, 2]}, {x: [9, 1]}]} | {$push: {a: {$each: [], $sort: {'x.1': 1}}}} | {a: [{x: [9, 1]}, {x: [5, 2]}]}
         {a: [{x: 1, n: 1}, {x: 1, n: 2}, {x: 0}]} | {$push: {a: {$each: [], $sort: {x: 1}}}} | {a: [{x: 0}, {x: 1, n: 1}, {x: 1, n: 2}]}
-        {a: [1, 2]}    | {$push: {a: {$each: [], $sort: 1}}}            | same
+        {a: [1, 2]}    | {$push: {a: {$each: [], $sort: 1}}}            | equal
         """);
   }
 

@@ -116,7 +116,7 @@ class FieldOperatorsTest {
         {a: 1}                | {$unset: {'a.b': 1}}          | same
         {}                    | {$unset: {'a.b.c': 1}}        | same
         {a: [1, 2]}           | {$unset: {'a.0': 1}}          | {a: [null, 2]}
-        {a: [null, 2]}        | {$unset: {'a.0': 1}}          | same
+        {a: [null, 2]}        | {$unset: {'a.0': 1}}          | equal
         {a: [1, 2]}           | {$unset: {'a.b': 1}}          | same
         {a: [{b: 1}]}         | {$unset: {'a.0.b': 1}}        | {a: [{}]}
         {$a: 1, b: 2}         | {$unset: {$a: 1}}             | {b: 2}

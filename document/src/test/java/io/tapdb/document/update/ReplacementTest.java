@@ -26,8 +26,8 @@ class ReplacementTest {
         {_id: 1, a: 1}        | {_id: 1.0, b: 2}         | {_id: 1, b: 2}
         {_id: 1, a: 1}        | {}                       | {_id: 1}
         {_id: 1, a: 1}        | {_id: 1, a: 1}           | same
-        {_id: 1, a: 1}        | {a: 1}                   | same
-        {_id: 1, a: 1}        | {a: 1, _id: 1}           | same
+        {_id: 1, a: 1}        | {a: 1}                   | equal
+        {_id: 1, a: 1}        | {a: 1, _id: 1}           | equal
         {a: 1}                | {b: 1}                   | {b: 1}
         {a: 1}                | {b: 1, _id: 5}           | {_id: 5, b: 1}
         {_id: 1}              | {a: {$b: 1}, 'c.d': 2}   | {_id: 1, a: {$b: 1}, 'c.d': 2}

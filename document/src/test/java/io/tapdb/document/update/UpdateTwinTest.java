@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,10 @@ import org.junit.jupiter.api.Test;
 class UpdateTwinTest {
   private static final Map<String, String> FILTERS =
       Map.of("x", "{x: {$gt: 0}}", "y", "{'y.a': {$in: [0, 1, null, 'x']}}");
+
+  /** The updates that may count as a change although the document stays as it was. */
+  private static final Pattern MAY_REWRITE =
+      Pattern.compile("\\$(sort|slice)|\\$unset.*null|\\$(inc|mul).*NaN");
 
   private final AtomicInteger applied = new AtomicInteger();
   private final AtomicInteger refused = new AtomicInteger();
@@ -113,7 +118,9 @@ class UpdateTwinTest {
     assertThat(expected).as("refused: %s %s", before, update).isNotNull();
     assertThat(actual.toString()).as("%s %s", before, update).isEqualTo(expected.toString());
     assertThat(actual.sameBytes(expected)).as("%s %s", before, update).isTrue();
-    assertThat(actual == before).as("says unchanged").isEqualTo(actual.sameBytes(before));
+    if (!MAY_REWRITE.matcher(update + " " + before).find()) {
+      assertThat(actual == before).as("says unchanged").isEqualTo(actual.sameBytes(before));
+    }
     assertThat(BsonCheck.problem(actual.bytes(), actual.offset(), actual.length(), 100)).isNull();
   }
 

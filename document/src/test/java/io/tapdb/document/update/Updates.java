@@ -65,6 +65,7 @@ final class Updates {
   static void checkDiff(Update update, Doc before, Doc after) {
     Doc diff = after == before ? null : update.diff(before, after);
     if (diff != null) {
+      assertThat(diff.isEmpty()).as("an empty diff, which MongoDB cannot replay").isFalse();
       assertBytes(DocDiff.apply(before, diff), after);
       assertBytes(DocDiff.apply(after, diff), after);
     }
@@ -85,7 +86,7 @@ final class Updates {
 
   /**
    * Checks table rows {@code before | update | after}; {@code same} stands for an unchanged
-   * document.
+   * document, {@code equal} for one that counts as modified all the same.
    */
   static void table(String rows) {
     for (String row : rows.strip().split("\n")) {
@@ -93,6 +94,11 @@ final class Updates {
       assertThat(cells).as(row).hasSize(3);
       if (cells[2].strip().equals("same")) {
         staysSame(cells[0], cells[1]);
+      } else if (cells[2].strip().equals("equal")) {
+        Doc before = doc(cells[0]);
+        Doc after = parse(cells[1]).apply(before, CONTEXT);
+        assertThat(after).as(row).isNotSameAs(before);
+        assertBytes(after, before);
       } else {
         becomes(cells[0], cells[1], cells[2]);
       }
