@@ -45,7 +45,7 @@ record CheckUnique(UUID collection, int table, byte[] from) implements WriteTask
         if (previous != null && DuplicateKey.hasSameValues(previous, key)) {
           Doc document =
               new Doc(view.snapshot().record(present.recordTable(), Tables.recordId(key)));
-          throw DuplicateKey.error(present, table, key, keys.value(), document);
+          throw DuplicateKey.error(present, table, key, document);
         }
         if (bytes >= CHUNK_BYTES) {
           // without the record id, so that the next chunk sees all keys with these values

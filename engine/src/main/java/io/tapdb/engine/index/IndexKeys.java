@@ -57,7 +57,10 @@ public record IndexKeys(List<Key> keys, long multikey) {
         order.write(writer, values[i], field.descending());
       }
       meter.add(writer.end().size());
-      keys.add(new Key(writer.toByteArray(), writer.types()));
+      byte[] key = writer.toByteArray();
+      if (meter.keeps(key, values)) {
+        keys.add(new Key(key, writer.types()));
+      }
       bytes += writer.size();
     }
 

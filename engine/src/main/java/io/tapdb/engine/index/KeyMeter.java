@@ -2,6 +2,7 @@
 package io.tapdb.engine.index;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 
 /** Is told of each key of a document before it is allocated, and may refuse it by an exception. */
@@ -10,6 +11,11 @@ public interface KeyMeter {
   KeyMeter NONE = length -> {};
 
   void add(int length);
+
+  /** Is shown a key with the values that it was made of, and says whether the key is wanted. */
+  default boolean keeps(byte[] key, Value[] values) {
+    return true;
+  }
 
   /** Is told that releases before 0.7.0 refuse the document in this index. */
   default void noteNewFormat() {}

@@ -7,7 +7,6 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.store.Snapshot;
-import io.tapdb.engine.store.Tables;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
@@ -39,8 +38,7 @@ final class UniqueCheck {
   void admit(DocumentWrite write) {
     for (KeyChange key : write.keys()) {
       if (key.isUnique() && isTaken(key)) {
-        throw DuplicateKey.error(
-            write.collection(), key.table(), key.key(), typesOf(key), write.after());
+        throw DuplicateKey.error(write.collection(), key.table(), key.key(), write.after());
       }
     }
     // a refused write removes nothing; one write never removes and adds the same key
@@ -81,12 +79,5 @@ final class UniqueCheck {
     Taken taken = taken(key);
     return added.contains(taken)
         || (!removed.contains(taken) && snapshot.hasPrefix(key.table(), key.prefix()));
-  }
-
-  private static byte[] typesOf(KeyChange key) {
-    byte[] value = key.value();
-    return Tables.kind(key.table()) == Tables.POINT
-        ? java.util.Arrays.copyOfRange(value, Long.BYTES, value.length)
-        : value;
   }
 }

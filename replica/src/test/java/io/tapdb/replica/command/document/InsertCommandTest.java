@@ -192,15 +192,15 @@ class InsertCommandTest {
     String value = "x".repeat(1000);
     node.ok("{insert: 'c', documents: [{a: '" + value + "'}]}");
     DocWriter command =
-        new DocWriter(4 << 20).put("insert", "c").put("ordered", false).openArray("documents");
-    for (int i = 0; i < 2000; i++) {
+        new DocWriter(8 << 20).put("insert", "c").put("ordered", false).openArray("documents");
+    for (int i = 0; i < 6000; i++) {
       command.addOpen().put("a", value).close();
     }
     Doc reply = node.run("test", command.close().build());
-    assertThat(at(reply, "writeErrors").doc().size()).isEqualTo(2000);
+    assertThat(at(reply, "writeErrors").doc().size()).isEqualTo(6000);
     assertThat(at(reply, "writeErrors.0.errmsg").string()).startsWith("E11000");
-    assertThat(at(reply, "writeErrors.1999.errmsg").string()).isEmpty();
-    assertThat(show(reply, "writeErrors.1999.index")).isEqualTo("1999");
-    assertThat(show(reply, "writeErrors.1999.code")).isEqualTo("11000");
+    assertThat(at(reply, "writeErrors.5999.errmsg").string()).isEmpty();
+    assertThat(show(reply, "writeErrors.5999.index")).isEqualTo("5999");
+    assertThat(show(reply, "writeErrors.5999.code")).isEqualTo("11000");
   }
 }
