@@ -158,16 +158,18 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
   }
 
   Doc encode() {
-    return new DocWriter()
-        .put("spec", spec())
-        .put("table", table)
-        .put("building", building)
-        .put("multikey", multikey)
-        .put("alias", isAlias() ? Value.TRUE : Value.MISSING)
-        .build();
+    return IdleOptions.setAside(
+        new DocWriter()
+            .put("spec", spec())
+            .put("table", table)
+            .put("building", building)
+            .put("multikey", multikey)
+            .put("alias", isAlias() ? Value.TRUE : Value.MISSING)
+            .build());
   }
 
-  static IndexEntry decode(Doc row) {
+  static IndexEntry decode(Doc stored) {
+    Doc row = IdleOptions.putBack(stored);
     IndexEntry index =
         of(row.get("spec").doc(), row.get("table").int32(), row.get("building").bool());
     return index.withMultikey(row.get("multikey").int64()).asAliasIf(row.has("alias"));

@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
@@ -52,7 +53,7 @@ public final class CarriedDefinitions {
    * @throws TapdbException if it is malformed, or has something that this version does not know
    */
   public CarriedDefinitions(Doc operation, StoredDefinitions stored) {
-    this.command = OriginCommand.read(operation, stored);
+    this.command = OriginCommand.read(IdleOptions.putBack(operation), stored);
   }
 
   /** The operation without the word that its links have an author. */

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.ViewEntry;
@@ -73,7 +74,7 @@ public record OriginCatalog(
           nameIn(fields),
           fields.uuid("uuid"),
           LinkOptions.received(fields.doc("options"), fields.document()),
-          OriginChecks.indexes(fields, stored),
+          OriginChecks.indexes(OriginChecks.fields(IdleOptions.putBack(fields.document())), stored),
           fields.strings("building"),
           fields.count("documents"));
     }
@@ -109,7 +110,7 @@ public record OriginCatalog(
     DocWriter catalog = new DocWriter().openArray("databases");
     databases.forEach(role -> catalog.add(role.encode()));
     catalog.close().openArray("collections");
-    collections.forEach(collection -> catalog.add(collection.encode()));
+    collections.forEach(collection -> catalog.add(IdleOptions.setAside(collection.encode())));
     catalog.close().openArray("views");
     views.forEach(view -> catalog.add(named(view.namespace(), view.options()).build()));
     return catalog.close().build();

@@ -3,6 +3,7 @@ package io.tapdb.engine.cluster;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.write.PlanBuilder;
@@ -99,13 +100,17 @@ public record WantedIndexes(UUID collection, List<Doc> specs) {
   }
 
   private static boolean isDifferent(IndexEntry index, Doc spec) {
-    return index != null && !index.spec().without(ADJUSTABLE).sameBytes(spec.without(ADJUSTABLE));
+    return index != null
+        && !IdleOptions.bare(index.spec())
+            .without(ADJUSTABLE)
+            .sameBytes(IdleOptions.bare(spec).without(ADJUSTABLE));
   }
 
   /** Whether an index can get that specification and keep its keys. */
   static boolean hasKeysOf(IndexEntry index, Doc spec) {
     return StoredDefinitions.hasFieldsOf(
-        spec.without(WITHOUT_EFFECT_ON_KEYS), index.spec().without(WITHOUT_EFFECT_ON_KEYS));
+        IdleOptions.bare(spec).without(WITHOUT_EFFECT_ON_KEYS),
+        IdleOptions.bare(index.spec()).without(WITHOUT_EFFECT_ON_KEYS));
   }
 
   private CollectionEntry present(PlanBuilder plan) {

@@ -10,9 +10,12 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.IndexKinds;
 import io.tapdb.engine.index.IndexKind;
+import io.tapdb.engine.index.KeyPatterns;
 import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.index.WildcardKind;
+import io.tapdb.engine.index.geo.SphereKind;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -34,7 +37,8 @@ final class IndexOptions {
           UniqueConversion.PREPARE,
           EngineOptions.OWN);
 
-  private static final Set<String> OBSOLETE = Set.of("ns", "background", "dropDups");
+  private static final String BACKGROUND = "background";
+  private static final Set<String> OBSOLETE = Set.of("ns", BACKGROUND, "dropDups");
 
   /** Old clients send these for any index; they count only if its kind has them. */
   private static final Map<String, OptionType> OF_SOME_KINDS =
@@ -74,6 +78,24 @@ final class IndexOptions {
       }
     }
     return effective.build();
+  }
+
+  /** Adds those of the checked options that have no effect, but that MongoDB lists. */
+  static void addIdle(Doc given, IndexKind kind, DocWriter spec) {
+    Value background = given.get(BACKGROUND);
+    if (OptionType.FLAG.includes(background)) {
+      spec.put(BACKGROUND, KeyPatterns.isSet(background));
+    }
+    if (given.has("sparse") && !KeyPatterns.isSet(given, "sparse")) {
+      spec.put("sparse", false);
+    }
+    for (String name : List.of("default_language", "language_override", "bucketSize")) {
+      spec.put(name, kind.options().contains(name) ? Value.MISSING : given.get(name));
+    }
+    if (kind instanceof SphereKind) {
+      List.of("coarsestIndexedLevel", "finestIndexedLevel")
+          .forEach(name -> spec.put(name, given.get(name)));
+    }
   }
 
   private static void refuse(String name, boolean dropsUnknown) {

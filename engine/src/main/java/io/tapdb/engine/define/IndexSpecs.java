@@ -58,8 +58,10 @@ final class IndexSpecs {
     if (isId) {
       checkIdIndexOptions(given);
     }
+    int version = BsonOrder.equal(given.get("v"), Value.of(1)) ? 1 : VERSION;
     DocWriter spec =
-        new DocWriter().put("v", VERSION).put("key", stored).put("name", name(given, isId));
+        new DocWriter().put("v", version).put("key", stored).put("name", name(given, isId));
+    IndexOptions.addIdle(asked, kind, spec);
     FieldCursor field = given.fields();
     while (field.next()) {
       option(field, stored, spec);
@@ -316,7 +318,7 @@ final class IndexSpecs {
     return BsonOrder.compare(index.get("key").doc(), spec.get("key").doc()) == 0
         && BsonOrder.equal(index.get("collation"), spec.get("collation"))
         && BsonOrder.equal(index.get("unique"), spec.get("unique"))
-        && BsonOrder.equal(index.get("sparse"), spec.get("sparse"))
+        && KeyPatterns.isSet(index, "sparse") == KeyPatterns.isSet(spec, "sparse")
         && PartialFilter.areEquivalent(
             index.get(PartialFilter.OPTION), spec.get(PartialFilter.OPTION))
         && BsonOrder.equal(index.get(WildcardKind.PROJECTION), spec.get(WildcardKind.PROJECTION));

@@ -73,7 +73,7 @@ final class TimeSeriesIndexes {
               + field.name()
               + "', which is not in its metaField");
     }
-    if (!isTime && spec.has("sparse")) {
+    if (!isTime && KeyPatterns.isSet(spec, "sparse")) {
       throw refused("a sparse index on a measured field; use a partialFilterExpression");
     }
   }

@@ -226,7 +226,7 @@ final class Applier {
     if (entry.isTransaction()) {
       applyOperations(entry);
     } else if (entry.isCommand()) {
-      apply(entry.database(), entry.collection(), entry.object(), entry.opTime());
+      apply(entry.database(), entry.collection(), entry.command(), entry.opTime());
     } else if (entry.isDocument()) {
       try (ReadView view = catalogs.readView(store.open())) {
         write = new EntryWrites(view).next(entry);
@@ -248,7 +248,7 @@ final class Applier {
     while (next < operations.size()) {
       if (operations.get(next).isCommand()) {
         ParsedLogEntry definition = operations.get(next++);
-        apply(definition.database(), definition.collection(), definition.object(), entry.opTime());
+        apply(definition.database(), definition.collection(), definition.command(), entry.opTime());
         continue;
       }
       try (ReadView view = new ReadView(store.openUnpublished(), catalogs.newest())) {

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.SessionTable;
@@ -135,12 +136,13 @@ final class LogEntryEncoder {
    * @param about what the command only names or replaces; empty for nothing
    */
   static byte[] command(String database, Value uuid, Doc command, Doc about) {
-    return begin(COMMAND, new Namespace(database, "$cmd"), command.length() + about.length())
-        .put("ui", uuid)
-        .put("o2", about.isEmpty() ? Value.MISSING : Value.of(about))
-        .put("o", command)
-        .build()
-        .toByteArray();
+    Doc entry =
+        begin(COMMAND, new Namespace(database, "$cmd"), command.length() + about.length())
+            .put("ui", uuid)
+            .put("o2", about.isEmpty() ? Value.MISSING : Value.of(about))
+            .put("o", command)
+            .build();
+    return IdleOptions.setAside(entry).toByteArray();
   }
 
   /** Begins the entry of a committed transaction. */

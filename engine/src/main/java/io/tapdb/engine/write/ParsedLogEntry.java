@@ -5,6 +5,7 @@ import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.StatementMark;
@@ -186,6 +187,11 @@ public final class ParsedLogEntry {
 
   Doc object() {
     return object;
+  }
+
+  /** The command of a DDL operation, as it was planned. */
+  Doc command() {
+    return IdleOptions.putBack(entry).get("o").doc();
   }
 
   /** The wall clock time at which it was logged. */

@@ -24,10 +24,10 @@ class IndexSpecsTest {
             """
             {key: {a: 1}} | {v: 2, key: {a: 1}, name: "a_1"}
             {key: {a: -1}, name: "n", v: 2} | {v: 2, key: {a: -1}, name: "n"}
-            {key: {a: 1, b: -1}, background: true, ns: "x.y"} | {v: 2, key: {a: 1, b: -1}, name: "a_1_b_-1"}
+            {key: {a: 1, b: -1}, background: true, ns: "x.y"} | {v: 2, key: {a: 1, b: -1}, name: "a_1_b_-1", background: true}
             {key: {"a.b": 1.0}, unique: true} | {v: 2, key: {"a.b": 1.0}, name: "a.b_1", unique: true}
             {key: {a: NumberLong(1)}, unique: 1, sparse: 2.5} | {v: 2, key: {a: NumberLong(1)}, name: "a_1", unique: true, sparse: true}
-            {key: {a: 1}, unique: false, sparse: 0, hidden: false} | {v: 2, key: {a: 1}, name: "a_1"}
+            {key: {a: 1}, unique: false, sparse: 0, hidden: false} | {v: 2, key: {a: 1}, name: "a_1", sparse: false}
             {key: {a: 1}, hidden: true} | {v: 2, key: {a: 1}, name: "a_1", hidden: true}
             {key: {a: 1}, expireAfterSeconds: 0} | {v: 2, key: {a: 1}, name: "a_1", expireAfterSeconds: 0}
             {key: {a: 1}, expireAfterSeconds: 60.7} | {v: 2, key: {a: 1}, name: "a_1", expireAfterSeconds: 60}

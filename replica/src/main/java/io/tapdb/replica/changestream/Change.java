@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.replica.data.ModifyDescription;
 import io.tapdb.replica.data.ShownCommands;
@@ -283,8 +284,9 @@ final class Change {
   }
 
   private void describe(DocWriter event) {
-    Doc command = object();
-    Value about = operation.get("o2");
+    Doc planned = IdleOptions.putBack(operation);
+    Doc command = planned.get("o").doc();
+    Value about = planned.get("o2");
     switch (type) {
       case "create" ->
           event

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.IdleOptions;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class ModifyDescription {
   private static void index(Doc was, Doc now, DocWriter description, DocWriter state) {
     description.open("index").put("name", now.get("name"));
     state.open("indexOptions");
-    for (String name : changed(was, now)) {
+    for (String name : changed(IdleOptions.bare(was), IdleOptions.bare(now))) {
       description.put(name, value(now, name));
       // an index has no value for not expiring
       state.put(name, name.equals("expireAfterSeconds") ? was.get(name) : value(was, name));

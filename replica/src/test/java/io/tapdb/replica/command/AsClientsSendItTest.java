@@ -138,10 +138,10 @@ class AsClientsSendItTest {
   }
 
   @Test
-  void optionsOfOldDumpsAreIgnoredAndRaiseNoLevel() {
+  void optionsOfOldDumpsAreTakenAndRaiseNoLevel() {
     node.ok("{createIndexes: 'd', indexes: [{key: {k: 1}, v: 1, dropDups: 1, bucketSize: 1}]}");
     assertThat(node.find("{listIndexes: 'd'}").getLast())
-        .hasToString("{\"v\": 2, \"key\": {\"k\": 1}, \"name\": \"k_1\"}");
+        .hasToString("{\"v\": 1, \"key\": {\"k\": 1}, \"name\": \"k_1\", \"bucketSize\": 1.0}");
     assertThat(show(node.ok("{serverStatus: 1}"), "featureLevel")).isEqualTo("0");
     node.ok("{createIndexes: 'd', indexes: [{key: {t: 'text'}, textIndexVersion: 2}]}");
     node.fails(67, "{createIndexes: 'c', indexes: [{key: {t: 'text'}, textIndexVersion: 4}]}");

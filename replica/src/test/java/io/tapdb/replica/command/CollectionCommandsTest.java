@@ -289,8 +289,8 @@ class CollectionCommandsTest {
         .isEqualTo("{\"hidden_old\": false, \"hidden_new\": true, \"ok\": 1.0}");
     assertThat(node.drain("test", node.ok("{listIndexes: 'c'}")).getLast().toString())
         .isEqualTo(
-            "{\"v\": 2, \"key\": {\"t\": 1}, \"name\": \"t_1\", \"expireAfterSeconds\": 50,"
-                + " \"hidden\": true}");
+            "{\"v\": 2, \"key\": {\"t\": 1}, \"name\": \"t_1\", \"hidden\": true,"
+                + " \"expireAfterSeconds\": 50}");
     assertThat(node.ok("{collMod: 'c', index: {name: 't_1', hidden: false}}").toString())
         .isEqualTo("{\"hidden_old\": true, \"hidden_new\": false, \"ok\": 1.0}");
   }

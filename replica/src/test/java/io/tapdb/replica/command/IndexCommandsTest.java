@@ -140,7 +140,7 @@ class IndexCommandsTest {
         "{createIndexes: 'c', indexes: [{key: {a: 1}, name: 'a_1', collation: {locale: 'simple'},"
             + " background: true, v: 2}]}");
     assertThat(node.drain("test", node.ok("{listIndexes: 'c'}")).getLast().toString())
-        .isEqualTo("{\"v\": 2, \"key\": {\"a\": 1}, \"name\": \"a_1\"}");
+        .isEqualTo("{\"v\": 2, \"key\": {\"a\": 1}, \"name\": \"a_1\", \"background\": true}");
   }
 
   @Test

@@ -109,6 +109,20 @@ class ClusterReplicationTest {
   }
 
   @Test
+  void indexesArriveWithTheOptionsThatHaveNoEffect() {
+    String create =
+        "{createIndexes: 'c', indexes: [{key: {%s: 1}, background: true, sparse: false}]}";
+    fill(a, "db.c", 1, 3);
+    a.ok("db", create.formatted("copied"));
+    follow("db");
+    clusters.awaitEqual("db");
+    a.ok("db", create.formatted("followed"));
+    clusters.awaitEqual("db");
+    assertThat(b.ok("db", "{listIndexes: 'c'}").toString().replace("\"", ""))
+        .contains("copied_1, background: true, sparse: false", "followed_1, background: true");
+  }
+
+  @Test
   void aDatabaseThatIsTurnedOffStaysReadOnlyAndCatchesUpLater() {
     follow("db");
     fill(a, "db.c", 1, 10);

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.define.TimeSeriesOptions;
@@ -35,7 +36,7 @@ final class CollectionChanges {
       Set.of("capped", "collation", "clusteredIndex", "storage");
   private static final Map<String, String> IN_COLL_MOD =
       Map.of("size", "cappedSize", "max", "cappedMax");
-  private static final Set<String> OFF_IF_MISSING = Set.of("capped", "unique", "sparse", "hidden");
+  private static final Set<String> OFF_IF_MISSING = Set.of("capped", "unique", "hidden");
   private static final String EXPIRY = "expireAfterSeconds";
   private static final String VIEW_ON = "viewOn";
   private static final String PIPELINE = "pipeline";
@@ -234,7 +235,8 @@ final class CollectionChanges {
 
   private void index(String name, Doc present, Doc index) {
     Doc inherited = index.has(COLLATION) ? index : withCollationOfCollection(index);
-    Set<String> differences = Docs.differences(present, inherited);
+    Set<String> differences =
+        Docs.differences(IdleOptions.bare(present), IdleOptions.bare(inherited));
     differences.removeIf(option -> isImplied(option, present, inherited));
     if (differences.isEmpty()) {
       return;

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.define.EngineOptions;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.replica.level.FeatureLevel;
@@ -119,7 +120,7 @@ final class DefinitionNeeds {
   /** The same for the specifications of {@code createIndexes}. */
   static String ofIndexes(List<Doc> specs) {
     for (Doc spec : specs) {
-      FieldCursor option = spec.fields();
+      FieldCursor option = IdleOptions.bare(spec).fields();
       while (option.next()) {
         String feature = ofIndexOption(option.name(), option.value());
         if (feature != null) {

@@ -56,6 +56,7 @@ public final class ListIndexesCommand extends Command {
       data.engine().listings().refuseView(namespace);
       throw new TapdbException(ErrorCode.NAMESPACE_NOT_FOUND, "ns does not exist: " + namespace);
     }
+    indexes = indexes.stream().map(ListedIndex::of).toList();
     if (wraps) {
       indexes = indexes.stream().map(spec -> new DocWriter().put("spec", spec).build()).toList();
     }

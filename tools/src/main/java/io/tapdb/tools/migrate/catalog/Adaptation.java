@@ -66,7 +66,7 @@ public record Adaptation(Server target, boolean hasEnded) {
   }
 
   private Doc index(Doc listed) {
-    Map<String, Value> index = fields(listed.without("v", "ns", "background", "dropDups"));
+    Map<String, Value> index = fields(listed.without("v", "ns", "dropDups"));
     index.computeIfPresent("collation", Adaptation::withoutVersion);
     if (!hasEnded) {
       // every version can change the age of a TTL index at once, but none can remove it
