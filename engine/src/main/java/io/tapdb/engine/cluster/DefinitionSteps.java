@@ -17,6 +17,7 @@ import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.define.DropCollection;
+import io.tapdb.engine.define.DropIndexes;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.define.TimeSeriesOptions;
 import io.tapdb.engine.write.MemoryApplier;
@@ -178,10 +179,7 @@ final class DefinitionSteps {
   /** Drops those of the named indexes that exist. */
   static void dropIndexes(PlanBuilder plan, CollectionEntry collection, List<String> names) {
     List<String> present = names.stream().filter(name -> collection.index(name) != null).toList();
-    if (!present.isEmpty()) {
-      DocWriter command = begin("dropIndexes", collection).putTexts("names", present);
-      define(plan, collection, command, collection.specs(present));
-    }
+    DropIndexes.drop(plan, collection, present);
   }
 
   private static DocWriter begin(String command, CollectionEntry collection) {

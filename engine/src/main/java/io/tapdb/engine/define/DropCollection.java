@@ -47,11 +47,15 @@ public record DropCollection(Namespace namespace) implements WriteTask<Integer> 
   }
 
   /**
-   * What readers of the log must know of a dropped collection: MongoDB has two for a time series.
+   * What readers of the log must know of a dropped collection. MongoDB has a view and a collection
+   * for a time series, so clients see its drop as two entries, and each needs a timestamp.
    */
   public static Doc about(CollectionEntry collection) {
-    return new DocWriter()
-        .put(TimeSeries.OPTION, collection.options().get(TimeSeries.OPTION))
-        .build();
+    return collection.isTimeSeries()
+        ? new DocWriter()
+            .put(TimeSeries.OPTION, collection.options().get(TimeSeries.OPTION))
+            .put(PlanBuilder.TIMESTAMPS, 2)
+            .build()
+        : Doc.EMPTY;
   }
 }

@@ -40,11 +40,15 @@ public record DropIndexes(Namespace namespace, Value which) implements WriteTask
     return new Planned<>(plan.build(), collection.shownIndexCount());
   }
 
-  static void drop(PlanBuilder plan, CollectionEntry collection, Collection<String> names) {
+  /** Plans the drop of existing indexes; each is an entry of its own, as in MongoDB. */
+  public static void drop(PlanBuilder plan, CollectionEntry collection, Collection<String> names) {
     Namespace name = collection.namespace();
-    Doc command =
-        new DocWriter().put("dropIndexes", name.collection()).putTexts("names", names).build();
-    plan.define(name.database(), collection.uuid(), command, collection.specs(names));
+    for (String index : names) {
+      List<String> one = List.of(index);
+      Doc command =
+          new DocWriter().put("dropIndexes", name.collection()).putTexts("names", one).build();
+      plan.define(name.database(), collection.uuid(), command, collection.specs(one));
+    }
   }
 
   /** Whether that is {@code "*"}, or a list of only that. */

@@ -26,6 +26,9 @@ import java.util.UUID;
  * <p>It creates the log entries and checks unique indexes in the same way for every kind of write.
  */
 public final class PlanBuilder {
+  /** In what a DDL operation is about: how many timestamps its entry takes, if more than one. */
+  public static final String TIMESTAMPS = "timestamps";
+
   /** Record ids from here on stand for new documents of one plan; the commit replaces them. */
   public static final long FIRST_PROVISIONAL_ID = Transaction.FIRST_RECORD_ID;
 
@@ -117,7 +120,8 @@ public final class PlanBuilder {
         CatalogUpdate.apply(catalog, database, uuid, command, view.timestamp()).catalog();
     changed.requireRoom(view.catalog(), catalog, database, command);
     byte[] entry = LogEntryEncoder.command(database, CollectionEntry.valueOf(uuid), command, about);
-    plan.add(new WritePlan.DefinitionStep(database, uuid, command, entry));
+    int timestamps = about.has(TIMESTAMPS) ? about.get(TIMESTAMPS).int32() : 1;
+    plan.add(new WritePlan.DefinitionStep(database, uuid, command, entry, timestamps));
     catalog = changed;
   }
 

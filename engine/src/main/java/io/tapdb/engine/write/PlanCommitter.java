@@ -48,7 +48,8 @@ final class PlanCommitter {
         applier.fill(fill, last);
         continue;
       }
-      last = opTimes.next(wall, term);
+      int timestamps = step instanceof WritePlan.DefinitionStep defines ? defines.timestamps() : 1;
+      last = opTimes.next(wall, term, timestamps);
       logged = true;
       switch (step) {
         case WritePlan.DocumentStep document -> {

@@ -36,7 +36,8 @@ public final class WritePlan {
   record DocumentStep(DocumentWrite write, byte[] entry, StatementMark mark) implements Step {}
 
   /** A DDL operation; the UUID is null if the command has none. */
-  record DefinitionStep(String database, UUID uuid, Doc command, byte[] entry) implements Step {}
+  record DefinitionStep(String database, UUID uuid, Doc command, byte[] entry, int timestamps)
+      implements Step {}
 
   record NoopStep(byte[] entry) implements Step {}
 
@@ -157,7 +158,8 @@ public final class WritePlan {
         switch (last) {
           case DocumentStep step -> new DocumentStep(step.write(), entry, null);
           case DefinitionStep step ->
-              new DefinitionStep(step.database(), step.uuid(), step.command(), entry);
+              new DefinitionStep(
+                  step.database(), step.uuid(), step.command(), entry, step.timestamps());
           case NoopStep step -> new NoopStep(entry);
           default -> throw new IllegalStateException("not a step of a link: " + last);
         });

@@ -11,7 +11,7 @@ class WritePlanTest {
   private static boolean onlyRemoves(String command) {
     Doc parsed = Json.parse(command);
     WritePlan plan = new WritePlan(1, 1);
-    plan.add(new WritePlan.DefinitionStep("test", null, parsed, parsed.toByteArray()));
+    plan.add(new WritePlan.DefinitionStep("test", null, parsed, parsed.toByteArray(), 1));
     return plan.onlyRemoves();
   }
 

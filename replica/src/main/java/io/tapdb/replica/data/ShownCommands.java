@@ -69,25 +69,34 @@ public final class ShownCommands {
     this.about = logged.has("o2") ? logged.get("o2").doc() : Doc.EMPTY;
   }
 
-  static Doc of(Doc logged) {
+  /** The operations that MongoDB would log; mostly one. */
+  static List<Doc> of(Doc logged) {
     Doc command = logged.get("o").doc();
     String name = command.firstName();
     return switch (name) {
-      case "dropDatabase" -> logged;
-      case RoleChange.COMMAND, WriteBlock.COMMAND -> ShownEntries.asNoOp(logged);
-      case "renameCollection" -> new ShownCommands(logged, command).rename();
+      case "dropDatabase" -> List.of(logged);
+      case RoleChange.COMMAND, WriteBlock.COMMAND -> List.of(ShownEntries.asNoOp(logged));
+      case "renameCollection" -> List.of(new ShownCommands(logged, command).rename());
       default -> {
         Namespace target =
             new Namespace(logged.get("ns").string().split("\\.", 2)[0], command.get(name).string());
-        Value shown = Value.of(ShownEntries.name(target).collection());
+        Namespace shown = ShownEntries.name(target);
+        Doc renamed = DocEdits.with(command, name, Value.of(shown.collection()));
         yield target.equals(ShownEntries.SETTINGS)
-            ? ShownEntries.asNoOp(logged)
-            : new ShownCommands(logged, DocEdits.with(command, name, shown)).ofCollection();
+            ? List.of(ShownEntries.asNoOp(logged))
+            : new ShownCommands(logged, renamed).ofCollection(shown);
       }
     };
   }
 
-  private Doc ofCollection() {
+  private List<Doc> ofCollection(Namespace collection) {
+    if (name.equals("drop") && about.has(TimeSeriesOptions.OPTION)) {
+      return dropSeries(collection);
+    }
+    return name.equals("dropIndexes") ? dropIndexes() : List.of(single());
+  }
+
+  private Doc single() {
     return switch (name) {
       case "create" -> withOptions(withIdIndex(command), command, new DocWriter());
       case "collMod" ->
@@ -96,8 +105,6 @@ public final class ShownCommands {
               : entry(command.without(Collation.FIELD), about);
       case "startIndexBuild" -> build(command);
       case "commitIndexBuild", "abortIndexBuild" -> about.isEmpty() ? logged : build(about);
-      case "dropIndexes" -> dropIndexes();
-      case "drop" -> about.has(TimeSeriesOptions.OPTION) ? dropSeries() : entry(command, about);
       default -> entry(Collation.shownIn(command), about);
     };
   }
@@ -177,36 +184,22 @@ public final class ShownCommands {
         Doc.EMPTY);
   }
 
-  /** MongoDB logs each index by itself. */
-  private Doc dropIndexes() {
+  /** Releases before 0.8.0 have logged several indexes in one entry. */
+  private List<Doc> dropIndexes() {
     List<Value> names = command.get("names").doc().values();
     List<Doc> specs = about.isEmpty() ? Collections.nCopies(names.size(), Doc.EMPTY) : specs(about);
-    if (names.size() == 1) {
-      return entry(begin().put(INDEX, names.getFirst()).build(), specs.getFirst());
-    }
-    return together(
-        IntStream.range(0, names.size())
-            .mapToObj(i -> part(begin().put(INDEX, names.get(i)).build(), specs.get(i)))
-            .toList());
+    return IntStream.range(0, names.size())
+        .mapToObj(i -> entry(begin().put(INDEX, names.get(i)).build(), specs.get(i)))
+        .toList();
   }
 
-  /** In MongoDB it is a view and the collection of its buckets. */
-  private Doc dropSeries() {
-    String buckets = new Namespace("", command.get(name).string()).buckets().collection();
-    return together(
-        List.of(
-            part(command, Doc.EMPTY).without("ui"),
-            part(new DocWriter().put(name, buckets).build(), Doc.EMPTY).without("ui")));
-  }
-
-  private Doc part(Doc object, Doc second) {
-    DocWriter part = new DocWriter().put("op", "c").put("ns", logged.get("ns"));
-    return part.put("ui", logged.get("ui")).put("o2", unlessEmpty(second)).put("o", object).build();
-  }
-
-  private Doc together(List<Doc> parts) {
-    return entry(new DocWriter().putDocs(ShownEntries.OPERATIONS, parts).build(), Doc.EMPTY)
-        .without("ui");
+  /** In MongoDB it is a view, which is a document, and the collection of its buckets. */
+  private List<Doc> dropSeries(Namespace series) {
+    DocWriter view = new DocWriter().copyAllBut(logged, "op", "ns", "ui", "o2", "o");
+    view.put("op", "d").put("ns", Namespace.viewList(series.database()).toString());
+    return List.of(
+        view.open("o").put("_id", series.toString()).close().build(),
+        entry(new DocWriter().put(name, series.buckets().collection()).build(), Doc.EMPTY));
   }
 
   /** The specifications in the {@code indexes} of a logged document. */

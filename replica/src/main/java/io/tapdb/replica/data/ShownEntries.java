@@ -7,16 +7,23 @@ import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.IdleOptions;
+import io.tapdb.engine.link.LinkMark;
+import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.TransactionParts;
 import io.tapdb.replica.identity.Identity;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Oplog entries as clients read them: in MongoDB's shapes, so that its tools can replay them.
  * Members and links read the entries as they are logged.
  */
 final class ShownEntries {
-  static final String OPERATIONS = "applyOps";
+  private static final String OPERATIONS = "applyOps";
+
+  /** The fields of an entry that an operation within one lacks. */
+  private static final String[] STAMP = {"ts", "t", "v", "wall", "rid", LinkMark.FIELD};
 
   private static final Value COMMAND = Value.of("c");
   private static final Value NO_USER = Identity.uidOf(null);
@@ -26,10 +33,43 @@ final class ShownEntries {
 
   private ShownEntries() {}
 
-  /** The rows for a logged entry: one, unless it is a large transaction. */
+  /** The rows for a logged entry: one, unless it has taken several timestamps. */
   static List<Doc> of(byte[] logged) {
-    return TransactionParts.of(new Doc(logged)).stream()
-        .map(part -> withUser(operation(part)))
+    Doc entry = new Doc(logged);
+    if (isDefinition(entry)) {
+      return ofDefinition(IdleOptions.putBack(entry));
+    }
+    return TransactionParts.of(entry).stream()
+        .map(part -> withUser(isCommand(part) ? transaction(part) : write(part)))
+        .toList();
+  }
+
+  private static boolean isCommand(Doc logged) {
+    return logged.get("op").sameBytes(COMMAND);
+  }
+
+  private static boolean isDefinition(Doc logged) {
+    return isCommand(logged) && !logged.get("o").doc().has(OPERATIONS);
+  }
+
+  /**
+   * Readers resume after a timestamp, so no two rows may share one. Where a release before 0.8.0
+   * has logged several operations under one, they stay together, in the form of a transaction.
+   */
+  private static List<Doc> ofDefinition(Doc logged) {
+    List<Doc> operations = ShownCommands.of(logged);
+    if (operations.size() == 1) {
+      return operations;
+    }
+    if (!logged.get("o2").isDocument() || !logged.get("o2").doc().has(PlanBuilder.TIMESTAMPS)) {
+      List<Doc> parts = operations.stream().map(each -> each.without(STAMP)).toList();
+      DocWriter entry = new DocWriter().copyAllBut(logged, "ns", "ui", "o2", "o");
+      return List.of(
+          entry.put("ns", "admin.$cmd").open("o").putDocs(OPERATIONS, parts).close().build());
+    }
+    long first = logged.get("ts").int64() - operations.size() + 1;
+    return IntStream.range(0, operations.size())
+        .mapToObj(i -> DocEdits.with(operations.get(i), "ts", Value.timestamp(first + i)))
         .toList();
   }
 
@@ -40,18 +80,17 @@ final class ShownEntries {
         : entry;
   }
 
-  private static Doc operation(Doc logged) {
-    if (!logged.get("op").sameBytes(COMMAND)) {
-      return write(logged);
-    }
+  private static Doc transaction(Doc logged) {
     Doc command = logged.get("o").doc();
-    if (!command.has(OPERATIONS)) {
-      return ShownCommands.of(logged);
-    }
     DocWriter all = DocWriter.array(command.length(), 0);
     FieldCursor each = command.get(OPERATIONS).doc().fields();
     while (each.next()) {
-      all.add(operation(each.value().doc()));
+      Doc operation = each.value().doc();
+      if (isCommand(operation)) {
+        ShownCommands.of(IdleOptions.putBack(operation)).forEach(all::add);
+      } else {
+        all.add(write(operation));
+      }
     }
     return DocEdits.with(
         logged, "o", Value.of(DocEdits.with(command, OPERATIONS, all.buildArray())));

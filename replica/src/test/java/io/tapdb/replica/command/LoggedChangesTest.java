@@ -61,7 +61,7 @@ class LoggedChangesTest {
       {collMod: 'c'} | o: {collMod: c} | collectionOptions_old
       {collMod: 'c', validator: {a: 1}, maxDocumentBytes: 99} | o: {collMod: c, validator: {a: 1}} | ownOptions: {maxDocumentBytes: 99}
       {dropIndexes: 'c', index: 'a'} | o: {dropIndexes: c, index: a} | o2: {v: 2, key: {a: 1}, name: a}
-      {dropIndexes: 'c', index: '*'} | o: {applyOps: [ | o: {dropIndexes: c, index: b}
+      {dropIndexes: 'c', index: '*'} | o: {dropIndexes: c, index: b} | o2: {v: 2, key: {b: 1}, name: b}
       {convertToCapped: 'c', size: 4096} | o: {convertToCapped: c, size: 4096} | op: c
       {create: 'd', expireAfterSeconds: 5} | o: {create: d, idIndex | ownOptions: {expireAfterSeconds: 5}
       {create: 'd', collation: {locale: 'sv@collation=standard'}} | locale: sv@collation=standard | version: 57.1
