@@ -20,8 +20,6 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
   /** The overhead of an array element. */
   private static final int ELEMENT_BYTES = 12;
 
-  private static final int MAX_BYTES = LargeEvent.MAX_BYTES;
-
   private final Tail tail;
   private final StreamRequest request;
   private final ChangeRows rows;
@@ -131,24 +129,27 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
     if (!event.get("_id").sameBytes(Value.of(token))) {
       throw StreamErrors.idModified(token, event);
     }
-    if (event.length() <= MAX_BYTES) {
+    int seen = request.splits() ? seenFragments() : 0;
+    // releases before 0.8.0 split all that is larger than a document, and the client may go on
+    // there
+    if (event.length() <= (seen > 0 ? LargeEvent.MAX_BYTES : LargeEvent.MAX_WHOLE_BYTES)) {
       waiting.add(event);
     } else if (request.splits()) {
-      List<Doc> fragments = LargeEvent.split(event, rows.place(), form, MAX_BYTES);
-      waiting.addAll(fragments.subList(seen(fragments.size()), fragments.size()));
+      List<Doc> fragments = LargeEvent.split(event, rows.place(), form, LargeEvent.MAX_BYTES);
+      waiting.addAll(fragments.subList(Math.min(seen, fragments.size()), fragments.size()));
     } else {
-      throw LargeEvent.tooLarge(event.length(), MAX_BYTES);
+      throw LargeEvent.tooLarge(event.length(), LargeEvent.MAX_WHOLE_BYTES);
     }
   }
 
   /** How many fragments of this event the client has from an earlier stream. */
-  private int seen(int fragments) {
+  private int seenFragments() {
     ResumeToken from = request.from();
     boolean resumed =
         from.kind() == ResumeToken.Kind.FRAGMENT
             && from.timestamp() == rows.place().timestamp()
             && from.number() == rows.place().number();
-    return resumed ? Math.min(from.fragment(), fragments) : 0;
+    return resumed ? from.fragment() : 0;
   }
 
   /** The place up to which the client has seen everything. */

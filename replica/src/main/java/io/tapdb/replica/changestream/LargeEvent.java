@@ -9,10 +9,13 @@ import io.tapdb.document.bson.FieldCursor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits an event that is larger than a document may be into fragments of whole fields. */
+/** Splits an event that is too large for a reply into fragments of whole fields. */
 final class LargeEvent {
   /** The size of the largest document. */
   static final int MAX_BYTES = 16 << 20;
+
+  /** The size of the largest event that is sent whole; as in MongoDB it has room for a document. */
+  static final int MAX_WHOLE_BYTES = MAX_BYTES + (16 << 10);
 
   /** Room for the fields that every fragment has. */
   private static final int FRAME_BYTES = 256;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.replica.Pending;
 import io.tapdb.replica.TestNode;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,9 +52,21 @@ class UnusualEventsTest {
   }
 
   @Test
+  void theInsertOfTheLargestDocumentIsOneEvent() {
+    List<WatchedNode.Client> streams = List.of(member.watch(""), member.watch("", SPLIT));
+    member.insert("c", "{_id: 1, a: '" + "x".repeat((16 << 20) - 22) + "'}");
+    for (WatchedNode.Client stream : streams) {
+      Doc event = stream.next(1).getFirst();
+      assertThat(event.has("splitEvent")).isFalse();
+      assertThat(event.get("fullDocument").length()).isEqualTo(16 << 20);
+    }
+  }
+
+  @Test
   void theLargestDocumentFitsIntoAFragment() {
     WatchedNode.Client split = member.watch("", SPLIT);
-    member.insert("c", "{_id: 1, a: '" + "x".repeat((16 << 20) - 22) + "'}");
+    String id = "i".repeat(20_000);
+    member.insert("c", "{_id: '" + id + "', a: '" + "x".repeat((16 << 20) - 20_023) + "'}");
     split.next(1);
     assertThat(split.next(1).getFirst().get("fullDocument").length()).isEqualTo(16 << 20);
   }
