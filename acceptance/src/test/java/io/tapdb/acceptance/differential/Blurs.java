@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
-import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonNumber;
 import org.bson.BsonString;
@@ -15,15 +14,6 @@ import org.bson.BsonValue;
 /** Replacements of values that hide one kind of difference each, for a {@link Tolerance}. */
 final class Blurs {
   private Blurs() {}
-
-  /** The options of an index in the order of their names, without {@code sparse: false}. */
-  static BsonValue effectiveOptions(BsonValue value) {
-    if (!(value instanceof BsonDocument index) || !index.containsKey("v")) {
-      return value;
-    }
-    index.remove("sparse", BsonBoolean.FALSE);
-    return Values.withSortedFields(index);
-  }
 
   static BsonValue lastDigits(BsonValue value) {
     return value.isDouble() || value.isDecimal128()

@@ -38,14 +38,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "^\\{getMore",
               codes(0, 47).and(replies -> inScript(replies, "required.*\\$match"))),
           of(
-              "never counts in `nModified`",
-              "^\\{update.*(\\$each|\\$unset: .*\\.[$\\d]|u: (\\[|\\{[^$]))",
-              Tolerance::modifiesFewer),
-          of(
-              "never counts in `nModified`",
-              "^\\{update.*\\$(inc|mul)",
-              replies -> Values.text(replies.tapdb()).contains("NaN") && modifiesFewer(replies)),
-          of(
               "from the filter as it is written",
               "q: .*(\\$not: \\{\\$n|\\$(in|all): \\[]|\\$in: \\[(.+), \\3]).*upsert: true",
               replies ->
@@ -120,7 +112,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   !replies.mongod().containsKey("hidden_old")
                       && replies.agreeWith(without("hidden_old", "hidden_new"))),
-          of("listed as they are stored", "^\\{listIndexes", apartFrom(Blurs::effectiveOptions)),
           of(
               "other arrays for parallel",
               "",
@@ -336,11 +327,6 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
                     ? new BsonDateTime(date.getValue() - 1000)
                     : value);
     return new Replies(replies.script(), replies.mongod(), earlier.asDocument()).agree();
-  }
-
-  private static boolean modifiesFewer(Replies replies) {
-    return Answers.modified(replies.tapdb()) < Answers.modified(replies.mongod())
-        && replies.agreeWith(without("nModified"));
   }
 
   private static boolean inScript(Replies replies, String pattern) {
