@@ -154,11 +154,15 @@ public final class Feed implements AutoCloseable {
     StreamEvents events = new StreamEvents(scope, origin.server(), this::add);
     ShardedCommits commits =
         new ShardedCommits(() -> ShardedCommits.Census.of(origin), events::read);
+    Fragments fragments = new Fragments();
     long lastEvent = 0;
     long nudged = Waits.millis();
     try (Cursor cursor = origin.open("admin", StreamEvents.command(origin.server(), after))) {
       while (!isClosed && cursor.hasMore()) {
-        List<Doc> batch = cursor.next(doc("batchSize", ENTRIES, "maxTimeMS", 100));
+        List<Doc> batch = fragments.join(cursor.next(doc("batchSize", ENTRIES, "maxTimeMS", 100)));
+        if (batch.isEmpty() && fragments.isWithinEvent()) {
+          continue;
+        }
         lastEvent = batch.isEmpty() ? lastEvent : number(batch.getLast(), "clusterTime");
         long time = StreamEvents.timeOf(cursor.token());
         // more may come at the token's time: from its transaction, from another shard, or

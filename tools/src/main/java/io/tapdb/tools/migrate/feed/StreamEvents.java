@@ -8,16 +8,26 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Server;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Reads the events of a change stream as changes. */
 record StreamEvents(Scope scope, Server origin, Consumer<Change> changes) {
+  /** TapDB may log an update of many elements in more bytes than a fragment has room for. */
+  private static final Doc WITHOUT_HUGE_UPDATE =
+      Json.parse(
+          """
+          {$set: {rawUpdateDescription: {$cond: [
+            {$gt: [{$bsonSize: '$rawUpdateDescription'}, 16777216]}, '$$REMOVE', '$rawUpdateDescription']}}}
+          """);
+
   /** The timestamp with which the data of a resume token begin, or 0. */
   static long timeOf(String token) {
     return token.startsWith("82") ? HexFormat.fromHexDigitsToLong(token, 2, 18) : 0;
@@ -38,8 +48,14 @@ record StreamEvents(Scope scope, Server origin, Consumer<Change> changes) {
               "showSystemEvents",
               origin.isTapdb() ? null : true);
     }
-    return doc(
-        "aggregate", 1, "pipeline", List.of(doc("$changeStream", options)), "cursor", Doc.EMPTY);
+    List<Doc> stages = new ArrayList<>(List.of(doc("$changeStream", options)));
+    if (origin.isTapdb()) {
+      stages.add(WITHOUT_HUGE_UPDATE);
+    }
+    if (origin.splitsEvents()) {
+      stages.add(doc("$changeStreamSplitLargeEvent", Doc.EMPTY));
+    }
+    return doc("aggregate", 1, "pipeline", stages, "cursor", Doc.EMPTY);
   }
 
   void read(Doc event, long time) {

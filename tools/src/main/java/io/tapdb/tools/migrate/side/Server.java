@@ -21,6 +21,11 @@ public record Server(boolean isTapdb, boolean isSharded, int major, int minor, i
     return major >= 6;
   }
 
+  /** Whether its change streams can send an event that is too large in fragments. */
+  public boolean splitsEvents() {
+    return major >= 7 || (major == 6 && (minor > 0 || patch >= 9));
+  }
+
   public boolean canBlockWrites() {
     return major >= 6;
   }
