@@ -29,6 +29,7 @@ import io.tapdb.replica.command.Steps;
 import io.tapdb.replica.command.TicketStep;
 import io.tapdb.replica.command.TransactionStep;
 import io.tapdb.replica.command.document.JobStep;
+import io.tapdb.replica.command.forward.ForwardingStep;
 import io.tapdb.replica.node.NodeContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,9 @@ public final class DispatcherAssembly {
   static List<Step> lastSteps(NodeContext node) {
     List<Step> steps = new ArrayList<>();
     steps.add(new AdmissionStep(new Admission(node.member())));
+    if (node.member().isInSet()) {
+      steps.add(new ForwardingStep(node));
+    }
     steps.add(
         new JobStep(
             node.data(),

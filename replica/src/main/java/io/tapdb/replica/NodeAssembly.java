@@ -164,6 +164,7 @@ final class NodeAssembly {
         new NodeContext(
             data,
             member,
+            ports.peers(),
             concerns,
             new FeatureLevels(
                 data, member, concerns.waiters(), ports.workers(), ports.log(), ports.peers()),

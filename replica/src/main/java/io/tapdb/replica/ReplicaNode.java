@@ -10,6 +10,7 @@ import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.command.ClonePrivileges;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.clone.CloneCommands;
+import io.tapdb.replica.command.forward.ForwardedAggregateCommand;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
@@ -89,6 +90,7 @@ public final class ReplicaNode implements AutoCloseable {
     CloneCommands.of(context, jobs).forEach(commands::add);
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
+    commands.add(new ForwardedAggregateCommand(context, dispatcher));
     this.ttl = new TtlMonitor(context);
     this.refill = new MemoryRefill(context, ports.peers());
     this.sessions = new SessionSweep(context);

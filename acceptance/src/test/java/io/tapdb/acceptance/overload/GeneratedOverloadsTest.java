@@ -56,6 +56,7 @@ class GeneratedOverloadsTest {
           // steps of the dialogues of tools and members, which need the replies to the steps before
           "_backup",
           "_cloneRelay",
+          "_forwardedAggregate",
           "_memoryDocuments",
           "_replSetCheckpoint",
           "_replSetHasEntries",

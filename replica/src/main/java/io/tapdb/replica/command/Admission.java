@@ -69,7 +69,7 @@ public final class Admission {
   }
 
   /** While a primary steps down, writes wait in the engine, not here. */
-  static boolean leads(SetView view) {
+  public static boolean leads(SetView view) {
     LeaderPhase phase = view.core().role().phase();
     return phase == LeaderPhase.WRITABLE || phase == LeaderPhase.STEPPING_DOWN;
   }

@@ -13,6 +13,7 @@ import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Identity;
@@ -316,6 +317,11 @@ public final class Invocation {
   /** Adds fields to a successful reply. */
   public void addToReply(Doc fields) {
     pending.add(fields);
+  }
+
+  /** Sets the operation time of the reply, for a request that another member has run. */
+  public void operationTime(long timestamp) {
+    pending.acknowledges(new OpTime(timestamp, 0));
   }
 
   /** Records that the reply depends on majority-committed data only, whatever its read concern. */

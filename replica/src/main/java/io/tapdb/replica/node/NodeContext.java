@@ -11,6 +11,7 @@ import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeClock;
@@ -29,6 +30,7 @@ import java.util.random.RandomGenerator;
  *
  * @param data engine and oplog
  * @param member the node's part in its set
+ * @param peers the other members
  * @param concerns read and write concerns
  * @param levels the feature levels that all members support
  * @param access who the clients are
@@ -54,6 +56,7 @@ import java.util.random.RandomGenerator;
 public record NodeContext(
     NodeData data,
     Membership member,
+    Peers peers,
     Concerns concerns,
     FeatureLevels levels,
     AccessControl access,

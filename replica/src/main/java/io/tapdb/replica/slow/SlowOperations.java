@@ -25,7 +25,14 @@ public final class SlowOperations {
 
   /** Commands that wait on purpose, or concern the node and not users' data. */
   private static final Set<String> NEVER =
-      Set.of("hello", "isMaster", "ismaster", "profile", "_mirroredRead", "_feed");
+      Set.of(
+          "hello",
+          "isMaster",
+          "ismaster",
+          "profile",
+          "_mirroredRead",
+          "_forwardedAggregate",
+          "_feed");
 
   private static final Set<String> WRITES =
       Set.of("insert", "update", "delete", "findAndModify", "findandmodify", "bulkWrite");

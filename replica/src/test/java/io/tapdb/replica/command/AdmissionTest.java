@@ -58,6 +58,7 @@ class AdmissionTest {
           "cloneDatabase",
           "runJob",
           "_cloneRelay",
+          "_forwardedAggregate",
           "createIndexes",
           "dropIndexes",
           "appendOplogNote",

@@ -167,6 +167,7 @@ final class HeapMember implements DirectPeers.Party {
         new NodeContext(
             data,
             membership,
+            ports.peers(),
             concerns,
             new FeatureLevels(
                 data, membership, concerns.waiters(), threads, process, ports.peers()),

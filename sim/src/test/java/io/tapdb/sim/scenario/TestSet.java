@@ -81,7 +81,7 @@ public final class TestSet implements AutoCloseable {
     set.world.network.logInBy(
         (caller, to, request, ready, refused) -> ready.accept(set.connection()));
     for (int i = 0; i < size; i++) {
-      set.add(Map.of("scramSHA256IterationCount", "5000"));
+      set.add(Map.of("scramSHA256IterationCount", "5000", "enableTestCommands", "true"));
     }
     return set;
   }

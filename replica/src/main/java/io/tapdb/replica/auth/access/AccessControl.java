@@ -10,6 +10,7 @@ import io.tapdb.replica.auth.account.Account;
 import io.tapdb.replica.auth.scram.Credential;
 import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.member.Membership;
@@ -96,6 +97,16 @@ public final class AccessControl {
           exists ? "its authenticationRestrictions are no longer met" : "the user was dropped");
     }
     return now;
+  }
+
+  /**
+   * Who a client of another member is here. It is nobody if its user was dropped, or may not
+   * connect from there.
+   */
+  public Identity identityOf(Author user, Connection client) {
+    Account account = user.isNone() ? null : cache.current().account(user.name());
+    boolean exists = account != null && account.identity().userId().sameBytes(user.userId());
+    return exists && account.mayUse(client) ? account.identity() : Identity.NOBODY;
   }
 
   /** Notes that the node was started with a first user. */

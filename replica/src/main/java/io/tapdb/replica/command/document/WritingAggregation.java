@@ -30,7 +30,7 @@ public final class WritingAggregation {
   }
 
   /** Whether the last stage of a request is {@code $out} or {@code $merge}. */
-  static boolean isAsked(Doc request) {
+  public static boolean isAsked(Doc request) {
     return stage(request) != null;
   }
 
@@ -84,7 +84,7 @@ public final class WritingAggregation {
     }
   }
 
-  /** Drivers send such a request to a secondary if the read preference is for secondaries. */
+  /** A secondary forwards such a request, unless it reads data that only this member has. */
   private void checkPrimary(String stage) {
     try {
       services.data().engine().outputs().checkWritable();
