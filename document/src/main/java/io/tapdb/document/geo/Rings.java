@@ -12,11 +12,15 @@ import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 
 /** Validates the rings of GeoJSON polygons, and makes polygons of them. Used for one geometry. */
 final class Rings {
   /** A vertex has about 30 bytes, and is checked in up to a hundred microseconds among holes. */
   private static final int WORK_PER_BYTE = 32;
+
+  /** Beyond this many vertices, crossings are found by a {@link RingSweep}. */
+  private static final int FEW_VERTICES = 1000;
 
   private final WorkMeter meter;
   private boolean hasEndAtPole;
@@ -73,7 +77,25 @@ final class Rings {
     return polygon;
   }
 
-  private static void checkCrossings(S2Polygon polygon) {
+  private void checkCrossings(S2Polygon polygon) {
+    if (polygon.getNumVertices() > FEW_VERTICES
+        && polygon.getLoops().stream().allMatch(RingSweep::canTake)) {
+      RingSweep.Contact contact = RingSweep.find(polygon.getLoops(), meter);
+      if (contact == null) {
+        return;
+      }
+      if (contact.isCrossing()) {
+        throw GeoJson.invalid(
+            String.format(
+                Locale.ROOT,
+                "Polygon isn't valid: Loop %d edge %d crosses loop %d edge %d",
+                contact.ring(),
+                contact.edge(),
+                contact.otherRing(),
+                contact.otherEdge()));
+      }
+      // rings may share a vertex, if they do not cross there
+    }
     // S2 checks crossings, then depths, then all pairs of loops, which a wrong depth prevents
     S2Error error = new S2Error();
     polygon.loop(0).setDepth(-1);
@@ -123,10 +145,27 @@ final class Rings {
       throw GeoJson.invalid("Loop must have at least 3 different vertices");
     }
     S2Loop loop = new S2Loop(vertices);
-    S2Error error = new S2Error();
-    if (loop.findValidationError(error)) {
-      throw GeoJson.invalid("Loop is not valid: " + error.text());
+    String fault = fault(loop);
+    if (fault != null) {
+      throw GeoJson.invalid("Loop is not valid: " + fault);
     }
     return loop;
+  }
+
+  /** What is wrong with a ring, or null. */
+  private String fault(S2Loop loop) {
+    S2Error error = new S2Error();
+    if (loop.numVertices() <= FEW_VERTICES || !RingSweep.canTake(loop)) {
+      return loop.findValidationError(error) ? error.text() : null;
+    }
+    if (loop.findValidationErrorNoIndex(error)) {
+      return error.text();
+    }
+    RingSweep.Contact contact = RingSweep.find(List.of(loop), meter);
+    if (contact == null) {
+      return null;
+    }
+    String how = contact.isCrossing() ? " crosses edge " : " has duplicate vertex with edge ";
+    return "Edge " + contact.edge() + how + contact.otherEdge();
   }
 }
