@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document;
 
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldName;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.io.SideCall;
 import java.util.Comparator;
@@ -30,8 +34,16 @@ public final class WorkMeter {
   /** A pass skips or copies most bytes in bulk. */
   private static final int BYTES_PER_UNIT = 4;
 
+  /** A shorter document is simply scanned for a field. */
+  private static final int WIDE_BYTES = 4096;
+
+  /** So are the first fields of a longer one, which are all that most have. */
+  private static final int FIRST_FIELDS = 256;
+
   private final Operation operation;
   private long work;
+  private long checkedWork;
+  private volatile WideDocuments wide;
 
   /** How many more checks may pass before the work counts as long; negative for any number. */
   private int checksLeft = -1;
@@ -45,6 +57,7 @@ public final class WorkMeter {
     if (operation != null) {
       work += bytes;
       if (work >= BETWEEN_CHECKS) {
+        checkedWork += work;
         work = 0;
         if (checksLeft == 0) {
           throw WouldBlock.INSTANCE;
@@ -74,6 +87,76 @@ public final class WorkMeter {
   /** Counts one pass over a value of this size, to find a field in it, compare it or copy it. */
   public void pass(long bytes) {
     count(START_OF_PASS + bytes / BYTES_PER_UNIT);
+  }
+
+  /**
+   * Finds a field as {@link Doc#get(String)} does, and counts that. It is for lookups whose number
+   * a client controls: many in a wide document take time in proportion to their number. A caller
+   * that finds a document counts what it does with that.
+   */
+  public Value field(Doc document, String name) {
+    if (document.length() >= WIDE_BYTES) {
+      return fieldOfLong(document.holderOf(name), name, null);
+    }
+    pass(document.length());
+    return document.get(name);
+  }
+
+  /** The same, but faster for a name that is used often. */
+  public Value field(Doc document, FieldName name) {
+    if (document.length() >= WIDE_BYTES) {
+      return fieldOfLong(document.holderOf(name.text()), name.text(), name);
+    }
+    pass(document.length());
+    return document.get(name);
+  }
+
+  /** The value at a path as {@link FieldPath#valueIn} has it, found by {@link #field}. */
+  public Value at(Doc document, FieldPath path) {
+    Value value = field(document, path.first());
+    for (int i = 1; i < path.size(); i++) {
+      value = value.isDocument() ? field(value.doc(), path.part(i)) : Value.MISSING;
+    }
+    return value;
+  }
+
+  private Value fieldOfLong(Doc document, String name, FieldName prepared) {
+    FieldCursor field = document.fields();
+    long names = 0;
+    for (int seen = 0; field.next(); seen++) {
+      names += field.nameLength();
+      Value indexed = seen == FIRST_FIELDS ? indexed(document, name) : null;
+      if (indexed != null) {
+        return counted(indexed, names + name.length());
+      }
+      if (prepared == null ? field.nameIs(name) : prepared.isOf(field)) {
+        return counted(field.value(), seen < FIRST_FIELDS ? names : document.length());
+      }
+    }
+    pass(document.length());
+    return Value.MISSING;
+  }
+
+  private Value counted(Value found, long scanned) {
+    pass(scanned + (found.isDocument() ? 0 : found.length()));
+    return found;
+  }
+
+  private Value indexed(Doc document, String name) {
+    if (operation == null) {
+      return null;
+    }
+    WideDocuments known = wide;
+    if (known == null) {
+      known = new WideDocuments(operation, this);
+      wide = known;
+    }
+    return known.find(document, name);
+  }
+
+  /** All the work that it has counted. */
+  public long total() {
+    return checkedWork + work;
   }
 
   /** Checks at once, as after work that may take milliseconds. */

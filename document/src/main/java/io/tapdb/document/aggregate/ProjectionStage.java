@@ -112,7 +112,7 @@ record ProjectionStage(String name, Value specification, Projection projection) 
   public FieldPath sourceOf(PathFilter condition) {
     FieldPath path = condition.path();
     return specification.isDocument()
-        ? FieldRenames.source(specification.doc().get(path.first()), path)
+        ? FieldRenames.source(projection.meter().field(specification.doc(), path.first()), path)
         : null;
   }
 

@@ -139,6 +139,11 @@ public sealed class Doc permits AnnotatedDoc, OptionsDoc, PatchedDoc {
     return this;
   }
 
+  /** A document that has this field as this one does, and whose bytes are at hand. */
+  public Doc holderOf(String name) {
+    return this;
+  }
+
   /** The name of the first field, or null in an empty document. */
   public String firstName() {
     FieldCursor field = fields();

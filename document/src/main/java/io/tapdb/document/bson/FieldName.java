@@ -22,7 +22,7 @@ public final class FieldName {
     this.mask = length == 0 ? 0 : -1L >>> (Long.SIZE - length * Byte.SIZE);
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 
@@ -36,7 +36,8 @@ public final class FieldName {
     return Value.MISSING;
   }
 
-  private boolean isOf(FieldCursor field) {
+  /** Whether the field has this name. */
+  public boolean isOf(FieldCursor field) {
     byte[] bytes = field.bytes();
     if (mask == 0 || field.nameStart() > bytes.length - Long.BYTES) {
       return field.nameIs(text);

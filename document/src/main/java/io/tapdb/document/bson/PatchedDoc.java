@@ -40,6 +40,11 @@ final class PatchedDoc extends Doc {
   }
 
   @Override
+  public Doc holderOf(String name) {
+    return (patch.has(name) ? patch : base).holderOf(name);
+  }
+
+  @Override
   public Doc withAtLeast(Predicate<String> wanted) {
     DocWriter writer = new DocWriter();
     FieldCursor field = base.fields();

@@ -8,6 +8,8 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import java.util.Collections;
+import java.util.List;
 
 /** Operators that read arrays: elements by position, positions by element, size and slices. */
 final class ArrayAccess {
@@ -73,6 +75,10 @@ final class ArrayAccess {
 
   private static Value isIn(Value[] operands, Variables variables, Collation collation) {
     require(operands[1], QueryErrorCode.IN_NON_ARRAY, "$in's second argument");
+    List<Value> sorted = ArrayElementCache.sortedForSearch(operands[1], collation, variables);
+    if (sorted != null && !operands[0].isMissing()) {
+      return Value.of(Collections.binarySearch(sorted, operands[0], collation) >= 0);
+    }
     return Value.of(
         indexOf(operands[1], operands[0], 0, Integer.MAX_VALUE, variables, collation) >= 0);
   }

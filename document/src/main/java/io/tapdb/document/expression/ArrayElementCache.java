@@ -2,14 +2,17 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import java.util.List;
 
 /**
  * Finds elements of arrays by position. Each access scans the elements before it, so an array that
- * is accessed repeatedly, as in a loop over positions, is decoded into a list once.
+ * is accessed repeatedly, as in a loop over positions, is decoded into a list once. One that is
+ * searched repeatedly is sorted once.
  */
 final class ArrayElementCache {
   private static final int FEW_ASKED = 4;
+  private static final int FEW_SEARCHES = 32;
   private static final int SHORT_BYTES = 256;
 
   private static final class Asked {
@@ -17,6 +20,9 @@ final class ArrayElementCache {
     private int times;
     private int size;
     private List<Value> elements;
+    private int searches;
+    private List<Value> sorted;
+    private Collation sortedBy;
   }
 
   /** Several, as a loop may read several arrays in parallel. */
@@ -39,6 +45,23 @@ final class ArrayElementCache {
     int size = asked.elements.size();
     int place = index >= 0 ? index : size + index;
     return place >= 0 && place < size ? asked.elements.get(place) : Value.MISSING;
+  }
+
+  /** The elements in ascending order, once the array has been searched often; otherwise null. */
+  static List<Value> sortedForSearch(Value array, Collation collation, Variables variables) {
+    if (array.length() <= SHORT_BYTES) {
+      return null;
+    }
+    Asked asked = variables.elements().asked(array);
+    if (asked.sorted == null
+        && ++asked.searches % FEW_SEARCHES == 0
+        && variables.hasRoomForElements(array.doc().size())) {
+      List<Value> sorted = ArrayBuilding.elements(array, variables);
+      sorted.sort(variables.meter().counting(collation));
+      asked.sorted = sorted;
+      asked.sortedBy = collation;
+    }
+    return collation.equals(asked.sortedBy) ? asked.sorted : null;
   }
 
   /** The number of elements. */
@@ -64,6 +87,9 @@ final class ArrayElementCache {
     oldest.times = 0;
     oldest.size = -1;
     oldest.elements = null;
+    oldest.searches = 0;
+    oldest.sorted = null;
+    oldest.sortedBy = null;
     return oldest;
   }
 }

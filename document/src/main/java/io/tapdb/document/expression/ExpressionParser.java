@@ -12,8 +12,10 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -24,14 +26,19 @@ import java.util.Set;
  */
 public final class ExpressionParser {
   private static final int MAX_DEPTH = 100;
-  private static final int BYTES_PER_VARIABLE = 16;
+  private static final int BYTES_PER_SCOPE = 16;
 
   private final ParseContext context;
   private final Scope scope;
   private final int depth;
 
-  /** A variable in scope, and the slot of its value at run time. */
-  private record Scope(String name, int slot, Scope outer) {}
+  /**
+   * The variables that one operator binds.
+   *
+   * @param slots where their values are at run time, by name
+   * @param end the slot after theirs
+   */
+  private record Scope(Map<String, Integer> slots, int end, Scope outer) {}
 
   private ExpressionParser(ParseContext context, Scope scope, int depth) {
     this.context = context;
@@ -60,17 +67,30 @@ public final class ExpressionParser {
 
   /** The parser of a scope with one more variable. */
   ExpressionParser with(String variable) {
-    return new ExpressionParser(context, new Scope(variable, nextSlot(), scope), depth);
+    return with(List.of(variable));
+  }
+
+  /** The same with several; of equal names the last counts. */
+  ExpressionParser with(List<String> variables) {
+    Map<String, Integer> slots = HashMap.newHashMap(variables.size());
+    int slot = nextSlot();
+    for (String name : variables) {
+      slots.put(name, slot++);
+    }
+    return new ExpressionParser(context, new Scope(slots, slot, scope), depth);
   }
 
   /** The slot of the next variable. */
   int nextSlot() {
-    return scope == null ? 0 : scope.slot() + 1;
+    return scope == null ? 0 : scope.end();
   }
 
   Expression operand(Value value) {
-    // a name is looked up among all variables in scope
-    context.operation().meter().pass(value.length() + (long) BYTES_PER_VARIABLE * nextSlot());
+    // a name is looked up in each scope around it
+    context
+        .operation()
+        .meter()
+        .pass(value.length() + (scope == null ? 0 : (long) BYTES_PER_SCOPE * depth));
     return switch (value.type()) {
       case BsonTypes.STRING -> text(value);
       case BsonTypes.DOCUMENT -> deeper().document(value.doc());
@@ -128,18 +148,19 @@ public final class ExpressionParser {
     return lookup("CURRENT") == null ? RootReference.ROOT : variableNamed("CURRENT");
   }
 
-  private Scope lookup(String name) {
+  /** The slot of a variable; null if none of that name is in scope. */
+  private Integer lookup(String name) {
     Scope at = scope;
-    while (at != null && !at.name().equals(name)) {
+    while (at != null && !at.slots().containsKey(name)) {
       at = at.outer();
     }
-    return at;
+    return at == null ? null : at.slots().get(name);
   }
 
   private Expression variableNamed(String name) {
-    Scope bound = lookup(name);
+    Integer bound = lookup(name);
     if (bound != null) {
-      return new VariableReference(bound.slot());
+      return new VariableReference(bound);
     }
     Value brought = context.variables().get(name);
     if (brought != null) {

@@ -87,7 +87,7 @@ final class FieldOperators {
           String name = name("$getField", values[0], notString);
           Value input = values[1];
           if (input.isDocument()) {
-            return input.doc().get(name);
+            return variables.meter().field(input.doc(), name);
           }
           return input.isNullish() && !input.isMissing() ? Value.NULL : Value.MISSING;
         };

@@ -34,12 +34,9 @@ final class FieldReference implements Expression {
   @Override
   public Value evaluate(Doc root, Variables variables) {
     if (base == RootReference.ROOT) {
-      variables.meter().pass(root.length());
       return in(root, 0, variables);
     }
-    Value value = base.evaluate(root, variables);
-    variables.meter().pass(value.length());
-    return under(value, 0, variables);
+    return under(base.evaluate(root, variables), 0, variables);
   }
 
   @Override
@@ -55,11 +52,18 @@ final class FieldReference implements Expression {
   }
 
   private Value in(Doc document, int part, Variables variables) {
-    Value value = document.get(names[part]);
-    return part == last ? value : under(value, part + 1, variables);
+    Value value = variables.meter().field(document, names[part]);
+    if (part < last) {
+      return under(value, part + 1, variables);
+    }
+    if (value.isDocument()) {
+      variables.meter().pass(value.length());
+    }
+    return value;
   }
 
   private Value overArray(Doc elements, int part, Variables variables) {
+    variables.meter().pass(elements.length());
     DocWriter found = DocWriter.array();
     FieldCursor element = elements.fields();
     while (element.next()) {

@@ -33,16 +33,18 @@ final class Let extends ScopedExpression {
           "invalid parameter: expected an object (vars)");
     }
     List<Expression> values = new ArrayList<>();
-    ExpressionParser inside = parser;
+    List<String> names = new ArrayList<>();
     FieldCursor variable = arguments[0].doc().fields();
     while (variable.next()) {
       VariableNames.checkUser(variable.name());
       values.add(parser.operand(variable.value()));
-      inside = inside.with(variable.name());
+      names.add(variable.name());
     }
     // all values are evaluated before any slot is written, so they cannot see each other's
     return new Let(
-        parser.nextSlot(), values.toArray(new Expression[0]), inside.operand(arguments[1]));
+        parser.nextSlot(),
+        values.toArray(new Expression[0]),
+        parser.with(names).operand(arguments[1]));
   }
 
   @Override

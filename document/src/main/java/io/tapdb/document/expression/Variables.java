@@ -133,6 +133,13 @@ public final class Variables {
     hold(ELEMENT_BYTES);
   }
 
+  /** Whether the request can spare the memory for a list that it could do without. */
+  boolean hasRoomForElements(int count) {
+    try (MemoryClaim trial = new MemoryClaim(operation)) {
+      return trial.tryResize((long) ELEMENT_BYTES * count);
+    }
+  }
+
   /** The memory that is counted now. */
   long held() {
     return held;

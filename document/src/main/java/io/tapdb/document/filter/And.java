@@ -3,6 +3,8 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** {@code $and}: matches if all of its filters do; an empty one matches everything. */
@@ -14,12 +16,33 @@ public final class And extends LogicalFilter {
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     if (position != null) {
-      return locate(document, position);
+      return children().size() > ManyEqualities.FEW
+          ? locateAmongMany(document, position)
+          : locate(document, position);
     }
-    for (Filter child : children()) {
+    for (Filter child : tests()) {
       meter.pass(0);
       if (!child.matches(document, null)) {
         return false;
+      }
+    }
+    return true;
+  }
+
+  /** Asks only as many children for a position as it takes, in the order of their precedence. */
+  private boolean locateAmongMany(Doc document, ArrayPosition position) {
+    if (!matches(document, null)) {
+      return false;
+    }
+    record Ranked(Precedence precedence, Filter filter) {}
+    List<Ranked> ranked = new ArrayList<>();
+    children().forEach(child -> ranked.add(new Ranked(Precedence.of(child, meter), child)));
+    ranked.sort(Comparator.comparing(Ranked::precedence));
+    for (Ranked child : ranked.reversed()) {
+      ArrayPosition own = new ArrayPosition();
+      if (child.filter().matches(document, own) && own.index() >= 0) {
+        position.set(own.index());
+        break;
       }
     }
     return true;

@@ -33,6 +33,9 @@ final class ArrayArguments {
         tests.add(oneOfAll(value, parser));
       }
     }
+    if (tests.size() > ManyEqualities.FEW) {
+      parser.context().cost().add((long) ManyEqualities.BYTES_PER_VALUE * tests.size());
+    }
     // an empty $all matches nothing
     return tests.isEmpty()
         ? new InList(argument, List.of(), List.of(), parser)

@@ -29,6 +29,15 @@ final class Equality implements ValueMatcher {
     return BsonOrder.equal(collation.comparable(value), comparable);
   }
 
+  /** The collation by which values are made comparable. */
+  Collation collation() {
+    return collation;
+  }
+
+  Value comparable() {
+    return comparable;
+  }
+
   @Override
   public Intervals intervals() {
     return intervals(comparable);

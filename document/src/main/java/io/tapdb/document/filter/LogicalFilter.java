@@ -12,6 +12,9 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
   private final String name;
   private final List<Filter> children;
 
+  /** Made at the first test, since planners combine filters that they never run. */
+  private List<Filter> tests;
+
   /** Counts each child that is tested; the children count what they read. */
   final WorkMeter meter;
 
@@ -24,6 +27,19 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
     this.meter = meter;
     this.name = name;
     this.children = List.copyOf(children);
+  }
+
+  /** What a test without a position runs: the children, or filters that mean the same. */
+  final List<Filter> tests() {
+    if (children.size() <= ManyEqualities.FEW) {
+      return children;
+    }
+    List<Filter> made = tests;
+    if (made == null) {
+      made = ManyEqualities.grouped(children, name.equals("and"), meter);
+      tests = made;
+    }
+    return made;
   }
 
   final String operator() {

@@ -13,7 +13,7 @@ public final class Nor extends LogicalFilter {
 
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
-    for (Filter child : children()) {
+    for (Filter child : tests()) {
       meter.pass(0);
       if (child.matches(document, null)) {
         return false;

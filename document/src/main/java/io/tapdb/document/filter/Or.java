@@ -16,7 +16,7 @@ public final class Or extends LogicalFilter {
     if (position != null && listedPath() != null) {
       return locateFirst(document, position);
     }
-    for (Filter child : children()) {
+    for (Filter child : position == null ? tests() : children()) {
       meter.pass(0);
       if (child.matches(document, position)) {
         return true;

@@ -44,9 +44,11 @@ final class PathWalk {
   }
 
   private boolean document(Doc document, int part, ValueMatcher test, ArrayPosition position) {
-    meter.pass(document.length());
-    Value value = document.get(path.part(part));
+    Value value = meter.field(document, path.part(part));
     if (part == last) {
+      if (value.isDocument()) {
+        meter.pass(value.length());
+      }
       boolean through = value.isArray() && test.descendsIntoArrays();
       return through ? elements(value, test, position) : test.accepts(value, position);
     }

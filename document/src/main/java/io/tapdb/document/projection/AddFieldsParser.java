@@ -10,7 +10,6 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ParseContext;
-import java.util.List;
 
 /** The parser of {@code $addFields}: every value is an expression, including numbers. */
 final class AddFieldsParser {
@@ -24,7 +23,7 @@ final class AddFieldsParser {
   Projection projection(Doc specification) {
     fields("", specification);
     root.finish(false);
-    return new Projection(root, List.of(), null, context.operation());
+    return new Projection(root, new SliceProjection(), null, context.operation());
   }
 
   private void fields(String prefix, Doc specification) {

@@ -8,13 +8,8 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.function.UnaryOperator;
 
-/**
- * Replaces the arrays at a path of a document and copies everything else.
- *
- * @param firstArray whether to replace the first array found on the path, rather than arrays at its
- *     end
- */
-record PathRewrite(FieldPath path, boolean firstArray, UnaryOperator<Value> replacement) {
+/** Replaces the first array on a path of a document and copies everything else. */
+record PathRewrite(FieldPath path, UnaryOperator<Value> replacement) {
   Doc apply(Doc document) {
     return document(document, 0);
   }
@@ -34,17 +29,7 @@ record PathRewrite(FieldPath path, boolean firstArray, UnaryOperator<Value> repl
 
   private Value value(Value value, int part) {
     if (value.isArray()) {
-      if (firstArray || part == path.size()) {
-        return replacement.apply(value);
-      }
-      DocWriter elements = DocWriter.array();
-      FieldCursor element = value.doc().fields();
-      while (element.next()) {
-        // as in MongoDB, the path does not enter an array in an array
-        Value each = element.value();
-        elements.add(each.isArray() ? each : value(each, part));
-      }
-      return elements.buildArray();
+      return replacement.apply(value);
     }
     return value.isDocument() && part < path.size() ? Value.of(document(value.doc(), part)) : value;
   }

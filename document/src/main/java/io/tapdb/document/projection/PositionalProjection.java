@@ -15,7 +15,7 @@ record PositionalProjection(FieldPath path, Filter filter) {
   Doc apply(Doc document) {
     ArrayPosition position = new ArrayPosition();
     boolean matches = filter.matches(document, position);
-    return new PathRewrite(path, true, array -> reduceTo(array, matches ? position.index() : -1))
+    return new PathRewrite(path, array -> reduceTo(array, matches ? position.index() : -1))
         .apply(document);
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.document.projection;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryPaths;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -15,17 +16,17 @@ import java.util.List;
 /** A parsed projection. Immutable. */
 public final class Projection {
   private final ProjectionNode root;
-  private final List<SliceProjection> slices;
+  private final SliceProjection slices;
   private final PositionalProjection positional;
   private final Operation operation;
 
   Projection(
       ProjectionNode root,
-      List<SliceProjection> slices,
+      SliceProjection slices,
       PositionalProjection positional,
       Operation operation) {
     this.root = root;
-    this.slices = List.copyOf(slices);
+    this.slices = slices;
     this.positional = positional;
     this.operation = operation;
   }
@@ -67,11 +68,16 @@ public final class Projection {
   public Doc apply(Doc document, Variables variables) {
     Doc source = positional == null ? document : positional.apply(document);
     Doc projected = root.apply(root.read(source), document, variables);
-    for (SliceProjection slice : slices) {
+    if (!slices.isEmpty()) {
       variables.meter().pass(projected.length());
-      projected = slice.apply(projected);
+      projected = slices.apply(projected);
     }
     return projected;
+  }
+
+  /** Where work on this projection is counted. */
+  public WorkMeter meter() {
+    return operation.meter();
   }
 
   /** Whether this is an inclusion: only the named fields are returned. */
@@ -102,8 +108,6 @@ public final class Projection {
   /** Whether the projection leaves the value at this path unchanged. */
   public boolean keeps(String path) {
     FieldPath kept = FieldPath.of(path);
-    return positional == null
-        && slices.stream().noneMatch(slice -> slice.path().overlaps(kept))
-        && root.keeps(kept);
+    return positional == null && !slices.overlaps(kept) && root.keeps(kept);
   }
 }

@@ -28,7 +28,7 @@ final class ProjectionParser {
   private final Filter filter;
   private final boolean inFind;
   private final ProjectionNode root = new ProjectionNode();
-  private final List<SliceProjection> slices = new ArrayList<>();
+  private final SliceProjection slices = new SliceProjection();
   private final List<FieldPath> slicePaths = new ArrayList<>();
   private PositionalProjection positional;
   private boolean picksElements;
@@ -241,14 +241,7 @@ final class ProjectionParser {
       return;
     }
     // the array is sliced after the fields are selected, so here its path only has to be kept
-    for (FieldPath other : slicePaths) {
-      context.operation().meter().pass(0);
-      if (other.overlaps(path)) {
-        throw new TapdbException(
-            QueryErrorCode.PATH_COLLISION_AT_END, "Path collision at " + path.text());
-      }
-    }
-    slices.add(new SliceProjection(path, range[0], range[1]));
+    slices.add(path, range[0], range[1]);
     slicePaths.add(path);
   }
 

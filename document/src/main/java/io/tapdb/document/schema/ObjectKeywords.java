@@ -172,8 +172,7 @@ final class ObjectKeywords {
   }
 
   private static Value find(FieldPath path, Value value, Variables work) {
-    work.countBytes(1L + value.length());
-    return value.isDocument() ? path.valueIn(value.doc()) : Value.MISSING;
+    return work.meter().at(value.isDocument() ? value.doc() : Doc.EMPTY, path);
   }
 
   private static FieldCursor fields(Value value) {

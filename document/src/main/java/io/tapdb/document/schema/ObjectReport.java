@@ -44,8 +44,7 @@ record ObjectReport(SchemaReport schemas, DocWriter out, ReportBudget budget, Va
   private void properties(ObjectKeywords.Properties properties, Doc document) {
     out.openArray("propertiesNotSatisfied");
     for (ObjectKeywords.Property property : properties.properties()) {
-      work.meter().pass(document.length());
-      Value value = property.path().valueIn(document);
+      Value value = work.meter().at(document, property.path());
       if (!value.isMissing()) {
         property(property.path().text(), Value.MISSING, property.schema(), value);
       }
@@ -105,11 +104,7 @@ record ObjectReport(SchemaReport schemas, DocWriter out, ReportBudget budget, Va
   private void missing(ObjectKeywords.Required required, Doc document) {
     out.openArray("missingProperties");
     required.paths().stream()
-        .filter(
-            path -> {
-              work.meter().pass(document.length());
-              return path.valueIn(document).isMissing();
-            })
+        .filter(path -> work.meter().at(document, path).isMissing())
         .map(FieldPath::text)
         .sorted()
         .forEach(name -> budget.add(out, Value.of(name)));
@@ -119,8 +114,7 @@ record ObjectReport(SchemaReport schemas, DocWriter out, ReportBudget budget, Va
   private void dependencies(ObjectKeywords.DependencyList list, Value document) {
     out.openArray("failingDependencies");
     for (ObjectKeywords.Dependency dependency : list.dependencies()) {
-      work.meter().pass(document.length());
-      if (!dependency.path().valueIn(document.doc()).isMissing()
+      if (!work.meter().at(document.doc(), dependency.path()).isMissing()
           && !dependency.consequence().accepts(document, work)) {
         budget.entry(() -> dependency(dependency, document));
       }

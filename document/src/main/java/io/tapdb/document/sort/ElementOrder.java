@@ -33,9 +33,9 @@ public final class ElementOrder {
     while (field.next()) {
       FieldPath path = checked(field.name(), invalid);
       all.add(
-          meter.counting(
-              Comparator.comparing(
-                  element -> at(path, element), directed(order, field.value(), invalid))));
+          Comparator.comparing(
+              element -> at(path, element, meter),
+              meter.counting(directed(order, field.value(), invalid))));
     }
     if (all.isEmpty()) {
       throw new TapdbException(
@@ -73,13 +73,13 @@ public final class ElementOrder {
     return split;
   }
 
-  private static Value at(FieldPath path, Value element) {
+  private static Value at(FieldPath path, Value element, WorkMeter meter) {
     Value value = element.isDocument() ? element : Value.NULL;
     for (int i = 0; i < path.size(); i++) {
       if (!value.isDocument() && !value.isArray()) {
         return Value.NULL;
       }
-      value = value.doc().get(path.part(i));
+      value = meter.field(value.doc(), path.part(i));
     }
     return value.isMissing() ? Value.NULL : value;
   }
