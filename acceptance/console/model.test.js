@@ -78,9 +78,19 @@ test("an arbiter is named as one, also while it is down, and has no lag", () => 
   assert.deepEqual(shown({ health: 0, stateStr: "(not reachable/healthy)" }), ["Down", "bad", ["arbiter"], [], ""]);
 });
 
-test("a secondary that lags does not call the set healthy", () => {
-  const data = { ...pair([0, 0, 60], {}, 1), login: {}, health: { problems: [], warnings: [] } };
-  assert.equal(verdict({ data, refusals: {} }).headline, "The set has 1 problem");
+test("a secondary names its lag once, also if the primary does not answer", () => {
+  const problems = (problem) => {
+    const data = { ...pair([0, 0, 60], {}, 1), login: {}, health: { problems: [{ problem }], warnings: [] } };
+    return verdict({ data, refusals: {} }).findings.map((each) => each.problem);
+  };
+  assert.deepEqual(problems("memberBehind"), ["memberBehind"]);
+  assert.deepEqual(problems("primarySilent"), ["primarySilent", "memberBehind"]);
+});
+
+test("a set whose writes are stopped is shown in red", () => {
+  const health = { writesStopped: true, problems: [{ problem: "writesBlocked" }], warnings: [] };
+  const { tone, headline } = verdict({ data: { ...pair([0, 0, 0], {}, 1), login: {}, health }, refusals: {} });
+  assert.deepEqual([tone, headline], ["bad", "The set takes no writes"]);
 });
 
 test("a circle of sync sources hides no member", () => {

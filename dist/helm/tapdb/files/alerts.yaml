@@ -13,6 +13,16 @@ groups:
         annotations:
           summary: No member of {{ $labels.job }} reports that it is primary.
           description: Without a primary, writes fail. replSetHealth on any member says why there is none.
+      - alert: TapDBWritesStopped
+        # a secondary may be locked for a snapshot of its disk
+        expr: >-
+          max by (namespace, job, reason) (tapdb_writes_stopped{job="tapdb"} == 1
+          and on (namespace, job, instance) tapdb_repl_state{job="tapdb"} == 1)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The primary of {{ $labels.job }} takes no writes of users ({{ $labels.reason }}).
+          description: replSetHealth on any member has the cause, and the command that lifts a block or a lock.
       - alert: TapDBMemberDown
         expr: max by (namespace, job) (tapdb_repl_members_down{job="tapdb"}) > 0
         for: 5m

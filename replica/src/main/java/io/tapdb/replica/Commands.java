@@ -107,7 +107,6 @@ import io.tapdb.replica.command.replset.ReplSetGetConfigCommand;
 import io.tapdb.replica.command.replset.ReplSetGetRbidCommand;
 import io.tapdb.replica.command.replset.ReplSetGetStatusCommand;
 import io.tapdb.replica.command.replset.ReplSetHasEntriesCommand;
-import io.tapdb.replica.command.replset.ReplSetHealthCommand;
 import io.tapdb.replica.command.replset.ReplSetHeartbeatCommand;
 import io.tapdb.replica.command.replset.ReplSetInitiateCommand;
 import io.tapdb.replica.command.replset.ReplSetMaintenanceCommand;
@@ -157,7 +156,7 @@ public final class Commands {
   private final CollectionLinks collectionLinks;
   private final CollStatsCommand collStats;
   private final ReplSetGetStatusCommand setStatus;
-  private final WriteLock writeLock = new WriteLock();
+  private final WriteLock writeLock;
 
   private Commands(NodeContext node, LinkServices links) {
     this.links = links;
@@ -165,6 +164,7 @@ public final class Commands {
     this.node = node;
     this.data = node.data();
     this.member = node.member();
+    this.writeLock = node.requestHooks().writeLock();
     this.slow = node.requestHooks().slow();
     this.options = new QueryOptions(node.limits(), node.parameters(), node.concerns().reads());
     this.reads =
@@ -390,16 +390,6 @@ public final class Commands {
             member, node.process().transport(), node.log(), node.requestHooks().audit()),
         new ReplSetGetConfigCommand(member),
         setStatus,
-        new ReplSetHealthCommand(
-            member,
-            data,
-            node.levels(),
-            node.concerns().waiters(),
-            writeLock,
-            node.requestHooks().flow(),
-            node.clock(),
-            node.exposure(),
-            links.health()),
         new ReplSetStepDownCommand(member),
         new ReplSetStepUpCommand(member),
         new ReplSetFreezeCommand(member),

@@ -31,7 +31,9 @@ final class Housekeeping {
     this.refill = refill;
   }
 
-  /** Watches for requests that have to end, the memory of the store, and changes of users. */
+  /**
+   * Watches for requests that have to end, the memory of the store, the disk, and changes of users.
+   */
   void startChecks() {
     StoreAccounts store =
         new StoreAccounts(
@@ -40,7 +42,11 @@ final class Housekeeping {
         STOPPED_SWEEP_MILLIS,
         () -> {
           endStopped();
-          data.use(() -> store.update(data.engine().maintenance()));
+          data.use(
+              () -> {
+                store.update(data.engine().maintenance());
+                data.maintenance().stall().look();
+              });
         });
     repeat(USERS_MILLIS, context.access().directory()::refresh);
   }

@@ -11,10 +11,10 @@ import io.tapdb.replica.command.ClonePrivileges;
 import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.command.forward.ForwardedAggregateCommand;
+import io.tapdb.replica.command.replset.ReplSetHealthCommand;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
-import io.tapdb.replica.health.Readiness;
 import io.tapdb.replica.history.History;
 import io.tapdb.replica.link.cluster.ClusterReplication;
 import io.tapdb.replica.link.feed.Feeds;
@@ -26,6 +26,7 @@ import io.tapdb.replica.node.Backstop;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.node.MemoryRefill;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.NodeReadiness;
 import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.node.RequestedUsers;
 import io.tapdb.replica.node.SessionSweep;
@@ -71,7 +72,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final CommandTable commands;
   private final Dispatcher dispatcher;
   private final Housekeeping housekeeping;
-  private final Readiness readiness = new Readiness();
+  private final NodeReadiness readiness;
 
   private ReplicaNode(
       NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules) {
@@ -88,9 +89,11 @@ public final class ReplicaNode implements AutoCloseable {
         Commands.table(context, checkpoints, links, clusters, history, settings.volatileStore());
     this.jobs = new Jobs(context, feeds, ClonePrivileges::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
+    commands.add(new ReplSetHealthCommand(context, links.health(), ports.peers()));
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
     commands.add(new ForwardedAggregateCommand(context, dispatcher));
+    this.readiness = new NodeReadiness(context);
     this.ttl = new TtlMonitor(context);
     this.refill = new MemoryRefill(context, ports.peers());
     this.sessions = new SessionSweep(context);
@@ -231,11 +234,16 @@ public final class ReplicaNode implements AutoCloseable {
 
   /** Whether it can serve and is not leaving; never waits for a worker or the disk. */
   public boolean isReady() {
-    Membership member = context.member();
-    return !context.shutdownState().hasBegun()
-        && !context.access().awaitsFirstUser()
-        && (!member.isInSet()
-            || readiness.check(member.view().core(), member.progress().own().applied()));
+    return whyNotReady(false).isEmpty();
+  }
+
+  /**
+   * Why it is not {@link #isReady ready}; empty if it is.
+   *
+   * @param withHosts whether the reason may name other nodes and their faults
+   */
+  public Optional<String> whyNotReady(boolean withHosts) {
+    return readiness.objection(withHosts);
   }
 
   /** The parameters of the node. */

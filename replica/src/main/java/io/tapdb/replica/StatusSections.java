@@ -74,6 +74,7 @@ final class StatusSections {
     sections.add(new Section("store", true, store::store));
     sections.add(new Section("transactions", true, transactions::write));
     sections.add(new Section("transportSecurity", true, node.process().transport()::versions));
+    sections.add(new Section("writesStopped", true, into -> node.writePath().write(into)));
     if (member.isInSet()) {
       sections.add(new Section("electionMetrics", true, set::electionMetrics));
       sections.add(new Section("repl", true, set::repl));

@@ -14,6 +14,7 @@ import io.tapdb.server.http.Site;
 import io.tapdb.server.metrics.MetricsEndpoint;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a node serves by HTTP, at which path, and to whom. */
@@ -49,7 +50,16 @@ final class NodeSites {
 
   /** The site of {@code --httpPort}. */
   Site whole() {
-    return new Site(Map.of("/live", () -> true, "/ready", node::isReady), this::page);
+    return new Site(
+        Map.of("/live", request -> Optional.empty(), "/ready", this::whyNotReady), this::page);
+  }
+
+  /** The reason of an unformed set names hosts, which are not for strangers. */
+  private Optional<String> whyNotReady(Request request) {
+    boolean isTrusted =
+        (request.client().isLoopback() || !node.access().isEnforced())
+            && !OtherSites.mayOwnHost(request, this::isOwnName);
+    return node.whyNotReady(isTrusted);
   }
 
   private Response page(Request request) {

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  */
 final class OwnNames {
   private static final int LOG_WAITS = 7310445;
+  private static final int LOG_STILL_WAITS = 7310447;
+  private static final long REPEAT_NANOS = 60_000_000_000L;
   private static final long PAUSE_NANOS = 500_000_000;
 
   private OwnNames() {}
@@ -44,8 +46,17 @@ final class OwnNames {
           LOG_WAITS,
           "Waiting for a name in --bind_ip to resolve to this machine",
           new DocWriter().put("name", name));
+      long warnedNanos = System.nanoTime();
       while (!isOwn(name)) {
         LockSupport.parkNanos(PAUSE_NANOS);
+        if (System.nanoTime() - warnedNanos >= REPEAT_NANOS) {
+          warnedNanos = System.nanoTime();
+          log.warn(
+              NodeLog.Component.NETWORK,
+              LOG_STILL_WAITS,
+              "A name in --bind_ip still does not resolve to this machine",
+              new DocWriter().put("name", name));
+        }
       }
     }
   }

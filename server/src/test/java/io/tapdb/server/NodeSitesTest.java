@@ -58,6 +58,23 @@ final class NodeSitesTest {
   }
 
   @Test
+  void theMetricsAndTheConsoleShowAWriteBlock() throws IOException {
+    String stopped = "tapdb_writes_stopped{reason=\"writesBlocked\"} ";
+    client.run("admin", Json.parse("{setUserWriteBlockMode: 1, global: true}"));
+    try {
+      assertThat(get("/metrics").body())
+          .contains(stopped + "1.0", "tapdb_healthy 0.0")
+          .contains("tapdb_health_problems{problem=\"writesBlocked\"} 1.0");
+      assertThat(get("/api/health").body()).containsPattern("\"writesStopped\": ?true");
+    } finally {
+      client.run("admin", Json.parse("{setUserWriteBlockMode: 1, global: false}"));
+    }
+    assertThat(get("/metrics").body())
+        .contains(stopped + "0.0", "tapdb_healthy 1.0")
+        .doesNotContain("tapdb_health_problems{");
+  }
+
+  @Test
   void everyViewHasItsData() throws IOException {
     for (String name :
         List.of(

@@ -45,6 +45,7 @@ class AlertsTest {
         release.runCronJob();
         alerts.awaitEnd(ANY);
         faultsOfOneMember();
+        stoppedWrites();
         slowSecondaries();
         stoppedLink();
         oldBackup();
@@ -90,6 +91,13 @@ class AlertsTest {
         "{configureFailPoint: 'leakMemory', mode: {times: 1}, data: {failCommands: ['dbStats']}}");
     assertThatThrownBy(() -> client.admin(secondary, "{dbStats: 1}")).hasMessageContaining("heap");
     alerts.await("TapDBHeapNearlyFull");
+    alerts.awaitEnd(ANY);
+  }
+
+  private void stoppedWrites() throws Exception {
+    client.admin(client.primary(), "{setUserWriteBlockMode: 1, global: true}");
+    alerts.await("TapDBWritesStopped");
+    client.admin(client.primary(), "{setUserWriteBlockMode: 1, global: false}");
     alerts.awaitEnd(ANY);
   }
 

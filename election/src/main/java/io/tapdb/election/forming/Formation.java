@@ -26,7 +26,11 @@ public final class Formation {
 
   /** The move of the node with that report, after its last two surveys. */
   public static Move next(NodeReport own, Survey earlier, Survey later, FoundingRule rule) {
-    return new Formation(own, later).decide(rule.allows(earlier, later));
+    Move move = new Formation(own, later).decide(rule.allows(earlier, later));
+    // one mistake must not hide another, such as a node with the wrong key
+    return move instanceof Move.Stuck stuck && !later.silent().isEmpty()
+        ? new Move.Stuck(stuck.cause() + "; also " + later.silence())
+        : move;
   }
 
   private Move decide(boolean mayFound) {

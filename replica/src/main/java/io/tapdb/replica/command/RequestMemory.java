@@ -53,6 +53,7 @@ record RequestMemory(OperationRegistry operations) {
           "abortTransaction",
           "replSetGetStatus",
           "replSetGetConfig",
+          "replSetHealth",
           "replSetStepDown",
           "replSetStepUp",
           "shutdown");

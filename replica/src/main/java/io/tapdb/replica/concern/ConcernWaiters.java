@@ -300,7 +300,7 @@ public final class ConcernWaiters {
   }
 
   /** Why the current configuration can never satisfy a concern; empty if it can. */
-  private Optional<WriteConcernError> impossible(WriteConcern concern) {
+  public Optional<WriteConcernError> impossible(WriteConcern concern) {
     Optional<SetConfig> config = member.view().config();
     if (config.isEmpty()) {
       return Optional.empty();

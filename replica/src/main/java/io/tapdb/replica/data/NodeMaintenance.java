@@ -47,11 +47,12 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final Consumer<Throwable> onFault;
   private final boolean volatileStore;
   private final OplogSizeWarning watermark;
+  private final DiskStall stall;
   private final AtomicReference<ImageLimits> imageLimits = new AtomicReference<>();
   private long imageBytes;
   private long imagesDroppedAt;
   private volatile double minRetentionHours;
-  private boolean full;
+  private volatile boolean full;
   private boolean shortOfRoom;
   private long lastReport;
   private boolean failing;
@@ -76,6 +77,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     this.onFault = ports.onFault();
     this.volatileStore = volatileStore;
     this.watermark = new OplogSizeWarning(log);
+    this.stall = new DiskStall(engine, oplog, clock);
   }
 
   /** Sets the limits of the oplog. */
@@ -101,6 +103,16 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   /** The current disk error, or null. */
   public String problem() {
     return problem;
+  }
+
+  /** Whether the disk has refused a write for lack of room, and has had none since. */
+  public boolean isDiskFull() {
+    return full;
+  }
+
+  /** Tells whether the disk keeps writes waiting. */
+  public DiskStall stall() {
+    return stall;
   }
 
   /** The number of oplog segments dropped since the start. */

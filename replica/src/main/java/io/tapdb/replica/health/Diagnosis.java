@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.health;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.ConfigLevel;
 import io.tapdb.election.config.Member;
@@ -33,6 +34,10 @@ public final class Diagnosis {
   /** All findings, the most important first; empty if the set is healthy. */
   public static List<Finding> of(Symptoms seen) {
     Optional<SetConfig> config = seen.view().config();
+    if (config.isEmpty() && !seen.whyUnformed().isEmpty()) {
+      String text = "the set has not formed, or this node has not joined it: " + seen.whyUnformed();
+      return List.of(new Finding("notInitiated", text, Doc.EMPTY, ""));
+    }
     if (config.isEmpty()) {
       return List.of(
           new Finding(
@@ -43,6 +48,7 @@ public final class Diagnosis {
     }
     Diagnosis diagnosis = new Diagnosis(seen, config.get());
     diagnosis.primary();
+    diagnosis.findings.addAll(seen.waiting().path().findings());
     diagnosis.self();
     diagnosis.members();
     diagnosis.findings.addAll(
@@ -281,18 +287,6 @@ public final class Diagnosis {
   }
 
   private void writes() {
-    if (seen.waiting().fsyncLocks() > 0) {
-      add(
-          "fsyncLocked",
-          "writes wait because they are locked by fsync: run fsyncUnlock",
-          new DocWriter().put("lockCount", (long) seen.waiting().fsyncLocks()));
-    }
-    if (seen.waiting().shortOfRoom()) {
-      add(
-          "shortOfRoom",
-          "all writes except deletions are refused, because the store is full",
-          new DocWriter());
-    }
     if (seen.flow().lagged() || seen.flow().waiting() > 0) {
       add(
           "flowControl",

@@ -32,6 +32,15 @@ public final class Remedies {
       case "maintenance" -> admin("replSetMaintenance: false") + "  // on this member";
       case "frozen" -> admin("replSetFreeze: 0") + "  // on this member";
       case "fsyncLocked" -> admin("fsyncUnlock: 1") + "  // on this member";
+      case "writesBlocked" ->
+          admin(
+                  "setUserWriteBlockMode: 1, global: false, reason: "
+                      + Json.write(facts.get("reason")))
+              + "  // on the primary";
+      case "defaultWriteConcernUnmet" ->
+          admin(
+                  "setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}, writeConcern: {w: 1}")
+              + "  // on the primary";
       case "shortOfRoom" -> "db.COLLECTION.deleteMany(FILTER)  // or give the member more room";
       case "usersDamaged" -> admin("repairUsersAndRoles: 1");
       default -> "";

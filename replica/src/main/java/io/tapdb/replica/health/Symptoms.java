@@ -18,6 +18,8 @@ import java.util.List;
  * @param flow the state of flow control
  * @param waiting what waits on this member
  * @param levels which members support the feature level of the data
+ * @param whyUnformed why the node is not in the set of its list of members; empty if it is, or has
+ *     no list
  * @param steadyMillis the current monotonic time
  */
 public record Symptoms(
@@ -28,6 +30,7 @@ public record Symptoms(
     FlowStatus flow,
     Waiting waiting,
     Levels levels,
+    String whyUnformed,
     long steadyMillis) {
 
   /**
@@ -41,8 +44,7 @@ public record Symptoms(
    * What waits on this member, and for what.
    *
    * @param forMembers acknowledgements that wait for other members
-   * @param fsyncLocks how often writes are locked by {@code fsync}
-   * @param shortOfRoom whether only removals are accepted because the store is full
+   * @param path what may stop writes on this member
    */
-  public record Waiting(int forMembers, int fsyncLocks, boolean shortOfRoom) {}
+  public record Waiting(int forMembers, WritePath path) {}
 }

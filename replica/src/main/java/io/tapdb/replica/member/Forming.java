@@ -35,8 +35,6 @@ import java.util.function.Consumer;
  * <p>Confined to the member's executor.
  */
 public final class Forming {
-  private static final int LOG_WAITS = 7310440;
-  private static final int LOG_STUCK = 7310441;
   private static final int LOG_FOUNDED = 7310442;
   private static final int LOG_ADDED = 7310443;
   private static final int LOG_MISMATCH = 7310444;
@@ -50,18 +48,18 @@ public final class Forming {
   private final Member member;
   private final NodePorts ports;
   private final FoundingRule rule;
+  private final FormingReasons reasons;
   private final Set<HostPort> heard = new HashSet<>();
   private long reachableSince = Long.MAX_VALUE;
   private long roundBegun;
   private boolean isDone;
   private Survey last = Survey.NONE;
-  private String lastReason = "";
-  private String loggedReason = "";
 
   private Forming(Member member, NodePorts ports, FoundingRule rule) {
     this.member = member;
     this.ports = ports;
     this.rule = rule;
+    this.reasons = new FormingReasons(member, ports.log(), ports.clock());
   }
 
   /** Begins with a member that has been started; does nothing if it has no list. */
@@ -116,11 +114,15 @@ public final class Forming {
   /** A listed host that is no member gets no heartbeats, so it is asked until it has answered. */
   private void finish(NodeReport own, Optional<String> mismatch) {
     isDone = true;
+    reasons.done();
     if (mismatch.isPresent()) {
-      warn(
-          LOG_MISMATCH,
-          "The list of members does not match the set, which stays as it is",
-          mismatch.get());
+      ports
+          .log()
+          .warn(
+              NodeLog.Component.REPL,
+              LOG_MISMATCH,
+              "The list of members does not match the set, which stays as it is",
+              new DocWriter().put("reason", mismatch.get()));
       return;
     }
     MemberList members = MemberList.of(own.config().orElseThrow());
@@ -172,35 +174,13 @@ public final class Forming {
   }
 
   private void waitFor(String reason) {
-    if (isNews(reason)) {
-      ports
-          .log()
-          .info(
-              NodeLog.Component.REPL,
-              LOG_WAITS,
-              "Waiting for the listed members",
-              new DocWriter().put("reason", reason));
-    }
+    reasons.waits(reason);
     surveyLater();
   }
 
   private void stuck(String cause) {
-    if (isNews(cause)) {
-      warn(LOG_STUCK, "This node can neither found nor join its set", cause);
-    }
+    reasons.stuck(cause);
     surveyLater();
-  }
-
-  private void warn(int id, String message, String cause) {
-    ports.log().warn(NodeLog.Component.REPL, id, message, new DocWriter().put("reason", cause));
-  }
-
-  /** A reason is logged once, when a second survey confirms it: one may catch nodes in a change. */
-  private boolean isNews(String reason) {
-    boolean isNews = !reason.isEmpty() && reason.equals(lastReason) && !reason.equals(loggedReason);
-    lastReason = reason;
-    loggedReason = isNews ? reason : loggedReason;
-    return isNews;
   }
 
   private void call(HostPort host, Doc command, Consumer<Doc> done, Consumer<String> failed) {

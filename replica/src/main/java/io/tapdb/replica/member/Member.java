@@ -77,6 +77,7 @@ public final class Member implements Membership, DataEvents {
 
   private volatile SetView view;
   private volatile boolean closed;
+  private volatile String whyUnformed = "";
 
   public Member(MemberSetup setup, NodePorts ports) {
     this.setup = setup;
@@ -348,6 +349,15 @@ public final class Member implements Membership, DataEvents {
   @Override
   public MemberList listed() {
     return setup.listed();
+  }
+
+  @Override
+  public String whyUnformed() {
+    return whyUnformed;
+  }
+
+  void whyUnformed(String reason) {
+    whyUnformed = reason;
   }
 
   @Override

@@ -98,6 +98,11 @@ public interface Membership {
     return MemberList.NONE;
   }
 
+  /** What keeps this node from the set of its list of members; empty if nothing is known to. */
+  default String whyUnformed() {
+    return "";
+  }
+
   /** Answers a node that looks for its set. */
   default void describe(Consumer<NodeReport> reply) {
     throw new TapdbException(ErrorCode.NO_REPLICATION_ENABLED, "not running with --replSet");

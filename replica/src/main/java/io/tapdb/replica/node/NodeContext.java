@@ -2,12 +2,14 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.engine.Engine;
+import io.tapdb.engine.catalog.WriteBlock;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
+import io.tapdb.replica.health.WritePath;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
@@ -82,6 +84,25 @@ public record NodeContext(
   /** Present if other machines can use the node without a login. */
   public Optional<Exposure> exposure() {
     return Exposure.of(access.settings(), member.isInSet(), process);
+  }
+
+  /** The state of what can stop the writes of users on this node; reads no disk. */
+  public WritePath writePath() {
+    String[] block = {""};
+    WritePath.Store[] store = {WritePath.Store.UNKNOWN};
+    var unused =
+        data.use(
+            () -> {
+              WriteBlock present = engine().databases().catalog().writeBlock();
+              block[0] = present.isOn() ? present.reason() : "";
+              store[0] =
+                  new WritePath.Store(
+                      engine().maintenance().isShortOfRoom(),
+                      data.maintenance().isDiskFull(),
+                      data.maintenance().stall().millis());
+            });
+    return new WritePath(
+        block[0], requestHooks.writeLock().count(), store[0], operations.refusesNewWork());
   }
 
   /** Where work that has changed nothing reports an unexpected exception, and goes on. */

@@ -21,6 +21,7 @@ import io.tapdb.replica.slow.SlowOperations;
  * @param compatibility the feature compatibility version
  * @param querySettings steer or reject queries by their shape
  * @param audit keeps the audit log
+ * @param writeLock holds all writes for {@code fsync}
  */
 public record RequestHooks(
     FlowControl flow,
@@ -28,7 +29,8 @@ public record RequestHooks(
     SlowOperations slow,
     Compatibility compatibility,
     StoredQuerySettings querySettings,
-    Audit audit) {
+    Audit audit,
+    WriteLock writeLock) {
 
   /**
    * Creates the components.
@@ -53,6 +55,7 @@ public record RequestHooks(
             data, parameters, ports.clock(), ports.workers(), ports.log(), ports.random()),
         compatibility,
         new StoredQuerySettings(data),
-        new Audit(ports, parameters));
+        new Audit(ports, parameters),
+        new WriteLock());
   }
 }

@@ -30,7 +30,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -115,12 +114,13 @@ public final class HttpListener implements AutoCloseable {
 
   private CompletableFuture<Response> answer(
       Request request, Optional<SSLSession> session, boolean needsCertificate) {
-    BooleanSupplier probe = site.probes().get(request.path());
+    Probe probe = site.probes().get(request.path());
     if (probe != null) {
       String state = request.path().substring(1);
-      return probe.getAsBoolean()
-          ? atOnce(HttpResponseStatus.OK, state)
-          : atOnce(HttpResponseStatus.SERVICE_UNAVAILABLE, "not " + state);
+      return probe
+          .failure(request)
+          .map(why -> atOnce(HttpResponseStatus.SERVICE_UNAVAILABLE, "not " + state + "\n" + why))
+          .orElseGet(() -> atOnce(HttpResponseStatus.OK, state));
     }
     if (needsCertificate && !hasCertificate(session.orElseThrow())) {
       return atOnce(HttpResponseStatus.FORBIDDEN, "this node requires a client certificate");

@@ -64,6 +64,11 @@ public final class HttpLogins {
     return refusal.orElseGet(() -> commands.run(request.client(), database, command));
   }
 
+  /** Runs a further command as a sender that has run one. */
+  public Doc runAgain(Request request, String database, Doc command) {
+    return commands.run(request.client(), database, command);
+  }
+
   /** Whether a sender that has run a command has that privilege on the cluster. */
   public boolean allows(Request request, Action action) {
     return !access.isEnforced() || access.identity(request.client()).allowsOnCluster(action);

@@ -2,6 +2,7 @@
 package io.tapdb.server.metrics;
 
 import io.tapdb.engine.write.TransactionEnd;
+import io.tapdb.replica.health.WriteStop;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,7 @@ final class MetricDefinitions {
     replication(all);
     stores(all);
     memory(all);
+    writeStops(all);
     all.add(
         MetricDefinition.gauge(
             "tapdb.backup.age.seconds",
@@ -33,6 +35,17 @@ final class MetricDefinitions {
             "accessControl.exposed",
             "1 if other machines can use this node without a login"));
     return all;
+  }
+
+  private static void writeStops(List<MetricDefinition> into) {
+    for (WriteStop each : WriteStop.values()) {
+      into.add(
+          MetricDefinition.gauge(
+                  "tapdb.writes.stopped",
+                  "writesStopped." + each.problem(),
+                  "1 while this node refuses or holds the writes of users for that reason")
+              .with("reason", each.problem()));
+    }
   }
 
   private static void memory(List<MetricDefinition> into) {

@@ -26,12 +26,15 @@ public final class MetricsEndpoint {
   private static final String TEXT = "text/plain; version=0.0.4";
   private static final Doc STATUS =
       Json.parse("{serverStatus: 1, all: true, mirroredReads: 1, oplog: 1}");
+  private static final Doc HEALTH = Json.parse("{replSetHealth: 1}");
 
   private final HttpLogins logins;
   private final NodeMetrics figures = new NodeMetrics();
 
   /** Made for the first scrape, so that a node that only serves probes does not pay for it. */
   private PrometheusMeterRegistry registry;
+
+  private HealthMetrics problems;
 
   public MetricsEndpoint(HttpLogins logins) {
     this.logins = logins;
@@ -49,14 +52,22 @@ public final class MetricsEndpoint {
     }
     // a node that does not answer still shows the metrics of its process
     return logins.allows(request, Action.SERVER_STATUS)
-        ? new Response(HttpResponseStatus.OK, TEXT, scrape(status))
+        ? new Response(HttpResponseStatus.OK, TEXT, scrape(status, health(request, status)))
         : Response.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the login could not be checked");
   }
 
-  private synchronized byte[] scrape(Doc status) {
+  /** The health of the set; empty for a standalone node, and for those who may not ask. */
+  private Doc health(Request request, Doc status) {
+    return status.has("repl") && logins.allows(request, Action.REPL_SET_GET_STATUS)
+        ? logins.runAgain(request, "admin", HEALTH)
+        : Doc.EMPTY;
+  }
+
+  private synchronized byte[] scrape(Doc status, Doc health) {
     if (registry == null) {
       registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
       figures.bindTo(registry);
+      problems = new HealthMetrics(registry);
       new ClassLoaderMetrics().bindTo(registry);
       new JvmMemoryMetrics().bindTo(registry);
       new JvmThreadMetrics().bindTo(registry);
@@ -65,6 +76,7 @@ public final class MetricsEndpoint {
       new UptimeMetrics().bindTo(registry);
     }
     figures.update(status);
+    problems.update(health);
     return registry.scrape(TEXT).getBytes(UTF_8);
   }
 }

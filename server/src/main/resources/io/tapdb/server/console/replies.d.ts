@@ -5,7 +5,7 @@ interface Replies {
   login: { authInfo: { authenticatedUsers: { user: string; db: string }[] } };
   status: { set: string; term: number; majorityVoteCount: number; members: MemberStatus[] };
   config: { config: { members: MemberConfig[] } };
-  health: { problems: Finding[]; warnings: Finding[] };
+  health: { writesStopped?: boolean; problems: Finding[]; warnings: Finding[] };
   samples: Increment & { time: number[]; series: Record<string, Record<string, Column>> };
   events: Increment & { events: SetEvent[] };
   links: {

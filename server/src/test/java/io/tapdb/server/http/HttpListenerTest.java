@@ -27,7 +27,9 @@ final class HttpListenerTest {
   private final CompletableFuture<Response> page = new CompletableFuture<>();
   private final HttpListener listener =
       new HttpListener(
-          new Site(Map.of("/live", () -> true, "/ready", () -> false), request -> page.join()),
+          new Site(
+              Map.of("/live", any -> Optional.empty(), "/ready", any -> Optional.of("too early")),
+              request -> page.join()),
           Optional.empty(),
           event -> {});
   private final List<Socket> stalled = new ArrayList<>();
@@ -60,6 +62,7 @@ final class HttpListenerTest {
     }
     assertThat(RawHttp.get(PLAIN, port, "/live").body()).isEqualTo("live\n");
     assertThat(RawHttp.get(PLAIN, port, "/ready").status()).isEqualTo(503);
+    assertThat(RawHttp.get(PLAIN, port, "/ready").body()).isEqualTo("not ready\ntoo early\n");
   }
 
   @Test

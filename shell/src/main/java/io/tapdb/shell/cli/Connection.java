@@ -116,9 +116,10 @@ public final class Connection {
     return given.find() ? Long.parseLong(given.group(1)) : DEFAULT_TIMEOUT_MILLIS;
   }
 
-  /** What to say about a refused login, which the server does not explain. */
+  /** What to say about a refused login, which the server seldom explains. */
   public static String aboutLogin(TapCommandException refused, TapUri uri) {
-    return refused.code() != AUTHENTICATION_FAILED || uri.user() == null
+    boolean isExplained = refused.errmsg().startsWith("Authentication failed. ");
+    return refused.code() != AUTHENTICATION_FAILED || uri.user() == null || isExplained
         ? refused.errmsg()
         : refused.errmsg().replaceFirst("\\.$", "")
             + ". Check the password, and that the user was created in the database '"

@@ -4,13 +4,23 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.message.MemberState;
+import io.tapdb.replica.auth.access.LoginListener;
+import io.tapdb.replica.auth.access.Logins;
+import io.tapdb.replica.auth.scram.SaslConversation;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.NodeLog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +86,89 @@ class FormingTest {
       assertThat(set.members())
           .allMatch(each -> each.state() == MemberState.STARTUP && each.entries().isEmpty());
     }
+  }
+
+  @Test
+  void everyReasonIsRepeatedAsAWarningUntilTheSetHasFormed() {
+    try (TestSet set = TestSet.of(3)) {
+      list(set, THREE).member(1).restartListing("m0,m1");
+      set.isolate(set.member(2), true);
+      set.advance(200_000);
+
+      assertThat(warnings(set.member(0)))
+          .hasSizeBetween(3, 5)
+          .last(InstanceOfAssertFactories.STRING)
+          .contains("m1:27017 was started with", "no answer from m2");
+      assertThat(warnings(set.member(2))).hasSize(3).allMatch(each -> each.contains("no answer"));
+      assertThat(set.member(2).ok("admin", "{replSetHealth: 1}").toString())
+          .contains("no answer from m0")
+          .doesNotContain("rs.initiate");
+
+      set.isolate(set.member(2), false);
+      set.member(1).restartListing(THREE);
+      awaitVoters(set, 3);
+      List<String> before = warnings(set.member(0));
+      set.advance(130_000);
+      assertThat(warnings(set.member(0))).isEqualTo(before);
+      assertThat(set.members()).allMatch(each -> each.node().membership().whyUnformed().isEmpty());
+    }
+  }
+
+  private static List<String> warnings(TestMember member) {
+    return member.events().stream()
+        .filter(each -> each.severity() == NodeLog.Severity.WARNING)
+        .filter(each -> each.id() == 7310441 || each.id() == 7310446)
+        .map(each -> each.attributes().get("reason").string())
+        .toList();
+  }
+
+  @Test
+  void failedLoginsOfMembersAreThinnedOutOnlyInTheLog() {
+    try (TestSet set = TestSet.secured(1)) {
+      TestMember node = set.member(0);
+      List<Integer> audited = new ArrayList<>();
+      node.node()
+          .access()
+          .onLogin(
+              new LoginListener() {
+                @Override
+                public void attempted(
+                    Connection client, QualifiedName user, String mechanism, int code) {
+                  audited.add(code);
+                }
+
+                @Override
+                public void loggedOut(Connection client, Identity identity) {}
+              });
+      for (int i = 0; i < 100; i++) {
+        failLogin(node, "__system", "192.0.2.1:" + (1000 + i));
+        failLogin(node, "ann", "192.0.2.1:" + (2000 + i));
+        set.advance(1000);
+      }
+      failLogin(node, "__system", "192.0.2.2:1000");
+
+      List<Doc> lines =
+          node.events().stream()
+              .filter(each -> each.id() == 5286307)
+              .map(NodeLog.Event::attributes)
+              .toList();
+      assertThat(lines).filteredOn(each -> !each.has("failures")).hasSize(100);
+      assertThat(lines)
+          .filteredOn(each -> each.has("failures"))
+          .extracting(each -> each.get("failures").int64())
+          .containsExactly(1L, 60L, 1L);
+      assertThat(audited).hasSize(201);
+    }
+  }
+
+  private static void failLogin(TestMember node, String user, String remote) {
+    Connection client = new Connection(2, remote);
+    Logins logins = node.node().access().logins();
+    SaslConversation talk =
+        new SaslConversation(user, "key", (iterations, salt) -> new byte[32], new Random(1));
+    Doc challenge = logins.start(client, "admin", talk.start()).build();
+    assertThatThrownBy(() -> logins.proceed(client, talk.next(challenge)))
+        .hasMessage("Authentication failed.");
   }
 
   @Test

@@ -54,7 +54,7 @@ public final class AccessControl {
     this.member = member;
     this.random = settings.secureRandom().orElse(ports.random());
     this.cache = new UserDirectoryCache(data, ports.log());
-    this.reports = new LoginReports(ports.log());
+    this.reports = new LoginReports(ports.log(), ports.clock(), this::awaitsSet);
     this.proofs = new Proofs(settings, parameters, cache, random);
     this.tokens = new Tokens(cache, proofs, ports.clock(), random);
     this.changes = new AccountChanges(data, cache, ports.workers());
@@ -120,6 +120,15 @@ public final class AccessControl {
         && cache.current().isUnused()
         && isEnforced()
         && member.view().state() != MemberState.ARBITER;
+  }
+
+  /** Whether the node has no users, and is to get them from a set that it is not in yet. */
+  private boolean awaitsSet() {
+    if (member.listed().isEmpty() || !cache.current().isUnused()) {
+      return false;
+    }
+    SetView view = member.view();
+    return view.config().isEmpty() || (view.primary().isEmpty() && awaitsFirstUser());
   }
 
   /** Whether the connection may set the node up without a login. */

@@ -5,11 +5,14 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.Mechanism;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.port.Connection;
+import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /** Tells the log and the listeners how logins end. Only they learn why one has failed. */
 final class LoginReports {
@@ -18,7 +21,14 @@ final class LoginReports {
   private static final int LOG_ENDED = 7310602;
   private static final int MAX_SHOWN = 256;
 
+  /** It names no host and no cause, since anybody can read it. */
+  private static final String WITHOUT_SET =
+      " This node has no users yet, because its set has not formed or it has not joined it."
+          + " Its log says why.";
+
   private final NodeLog log;
+  private final RepeatedFailures ofMembers;
+  private final BooleanSupplier awaitsSet;
   private final List<LoginListener> listeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -31,10 +41,27 @@ final class LoginReports {
     Attempt as(QualifiedName other) {
       return new Attempt(connection, other, mechanism, speculative);
     }
+
+    boolean claimsMember() {
+      return user.equals(Identity.MEMBER.name());
+    }
+
+    /** Members show their certificates without the handshake that drivers begin with. */
+    boolean looksLikeMember() {
+      return claimsMember()
+          || (mechanism.equals(Mechanism.X509.toString()) && connection.clientMetadata().isEmpty());
+    }
   }
 
-  LoginReports(NodeLog log) {
+  /**
+   * The reports of a node.
+   *
+   * @param awaitsSet whether the node lacks users because it is not in its set yet
+   */
+  LoginReports(NodeLog log, NodeClock clock, BooleanSupplier awaitsSet) {
     this.log = log;
+    this.ofMembers = new RepeatedFailures(clock);
+    this.awaitsSet = awaitsSet;
   }
 
   void add(LoginListener listener) {
@@ -49,18 +76,31 @@ final class LoginReports {
   /** Reports a failure with its true reason, and returns the error for the client. */
   TapdbException failed(Attempt attempt, TapdbException reason) {
     int code = reason.code().code();
-    log.info(
-        NodeLog.Component.ACCESS,
-        LOG_FAILED,
-        "Failed to authenticate",
-        facts(attempt).put("error", reason.getMessage()).put("result", code));
+    log(attempt, reason);
     if (code == ErrorCode.MECHANISM_UNAVAILABLE.code()
         || code == ErrorCode.AUTHENTICATION_ABANDONED.code()) {
       tell(attempt, code);
       return reason;
     }
     tell(attempt, ErrorCode.AUTHENTICATION_FAILED.code());
-    return new TapdbException(ErrorCode.AUTHENTICATION_FAILED, "Authentication failed.");
+    boolean isTooEarly = !attempt.claimsMember() && awaitsSet.getAsBoolean();
+    return new TapdbException(
+        ErrorCode.AUTHENTICATION_FAILED,
+        "Authentication failed." + (isTooEarly ? WITHOUT_SET : ""));
+  }
+
+  private void log(Attempt attempt, TapdbException reason) {
+    DocWriter facts =
+        facts(attempt).put("error", reason.getMessage()).put("result", reason.code().code());
+    if (attempt.looksLikeMember()) {
+      String kind = attempt.user().name() + ": " + reason.getMessage();
+      long failures = ofMembers.count(attempt.connection().remote(), kind);
+      if (failures == 0) {
+        return;
+      }
+      facts.put("failures", failures);
+    }
+    log.info(NodeLog.Component.ACCESS, LOG_FAILED, "Failed to authenticate", facts);
   }
 
   void loggedOut(Connection connection, Identity identity) {
@@ -91,7 +131,7 @@ final class LoginReports {
     return new DocWriter()
         .put("client", attempt.connection().remote())
         .put("isSpeculative", attempt.speculative())
-        .put("isClusterMember", attempt.user().equals(Identity.MEMBER.name()))
+        .put("isClusterMember", attempt.claimsMember())
         .put("mechanism", shortened(attempt.mechanism()))
         .put("user", shortened(attempt.user().name()))
         .put("db", shortened(attempt.user().database()));

@@ -4,123 +4,135 @@ package io.tapdb.replica.command.replset;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.auth.account.AccountDamage;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
-import io.tapdb.replica.concern.ConcernWaiters;
-import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.flow.FlowControl;
-import io.tapdb.replica.flow.FlowStatus;
+import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.health.Diagnosis;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Finding;
+import io.tapdb.replica.health.HealthReport;
 import io.tapdb.replica.health.Symptoms;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.link.report.LinkHealth;
-import io.tapdb.replica.member.Membership;
-import io.tapdb.replica.node.FeatureLevels;
-import io.tapdb.replica.node.WriteLock;
-import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.sync.PeerCalls;
 import io.tapdb.replica.sync.Progress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** Lists the problems of the set, as this member sees them. */
+/** Lists the problems of the set: those that this member sees, and those that its primary does. */
 public final class ReplSetHealthCommand extends SetCommand {
   private static final Set<String> FIELDS = Set.of();
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private final NodeData data;
-  private final FeatureLevels levels;
-  private final ConcernWaiters waiters;
-  private final WriteLock writeLock;
-  private final FlowControl flowControl;
-  private final NodeClock clock;
-  private final Optional<Exposure> exposure;
-  private final LinkHealth links;
+  /** Asks for a member's own findings, so that two who take each other for the primary stop. */
+  private static final Value OWN = Value.of("own");
 
-  /**
-   * The command of a member.
-   *
-   * @param waiters writes that wait for their write concern
-   */
-  public ReplSetHealthCommand(
-      Membership member,
-      NodeData data,
-      FeatureLevels levels,
-      ConcernWaiters waiters,
-      WriteLock writeLock,
-      FlowControl flowControl,
-      NodeClock clock,
-      Optional<Exposure> exposure,
-      LinkHealth links) {
+  /** The primary may itself wait half a second for a member. */
+  private static final long PRIMARY_MILLIS = 1000;
+
+  private final NodeContext node;
+  private final LinkHealth links;
+  private final PeerCalls calls;
+
+  public ReplSetHealthCommand(NodeContext node, LinkHealth links, Peers peers) {
     super(
         CommandSpec.of("replSetHealth", "lists the problems of the set in plain words")
             .needs(Action.REPL_SET_GET_STATUS.onCluster()),
         FIELDS,
-        member);
-    this.data = data;
-    this.levels = levels;
-    this.waiters = waiters;
-    this.writeLock = writeLock;
-    this.flowControl = flowControl;
-    this.clock = clock;
-    this.exposure = exposure;
+        node.member());
+    this.node = node;
     this.links = links;
+    this.calls = new PeerCalls(peers, node.workers());
   }
 
   @Override
   void run(Invocation invocation, Arguments arguments) {
-    links.find(ofLinks -> reply(invocation, ofLinks));
+    boolean asks = !arguments.first().sameBytes(OWN);
+    links.find(
+        ofLinks -> {
+          SetView view = member().view();
+          HealthReport own = examine(view, ofLinks);
+          Consumer<HealthReport> done = report -> invocation.reply(report.reply(view));
+          if (asks && view.state() != MemberState.PRIMARY && view.primary().isPresent()) {
+            askPrimary(view, own, done);
+          } else {
+            done.accept(own);
+          }
+        });
   }
 
-  private void reply(Invocation invocation, List<Finding> ofLinks) {
-    SetView view = member().view();
+  private void askPrimary(SetView view, HealthReport own, Consumer<HealthReport> done) {
+    HostPort primary = view.primary().orElseThrow().host();
+    String self = view.self().map(member -> member.host().toString()).orElse("");
+    calls.ask(
+        primary,
+        new DocWriter().put(name(), OWN).build(),
+        PRIMARY_MILLIS,
+        reply -> done.accept(own.withPrimary(primary.toString(), reply, self)),
+        failure -> done.accept(own.withSilentPrimary(primary.toString(), failure.reason())));
+  }
+
+  private HealthReport examine(SetView view, List<Finding> ofLinks) {
     Progress progress = member().progress();
-    FlowStatus flow = flowControl.status();
     Symptoms seen =
         new Symptoms(
             view,
             progress.rows(),
             progress.own().applied(),
             progress.committed(),
-            flow,
-            new Symptoms.Waiting(waiters.size(), writeLock.count(), isShortOfRoom()),
-            new Symptoms.Levels(levels.current(), member().reportedLevels()),
-            clock.nanos() / NANOS_PER_MILLI);
+            node.requestHooks().flow().status(),
+            new Symptoms.Waiting(node.concerns().waiters().size(), node.writePath()),
+            new Symptoms.Levels(node.levels().current(), member().reportedLevels()),
+            member().whyUnformed(),
+            node.clock().nanos() / NANOS_PER_MILLI);
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
     findings.addAll(ofLinks);
     if (view.state().isReadable()) {
-      var unused = data.use(() -> checkAccounts(findings));
+      var unused =
+          node.data()
+              .use(
+                  () -> {
+                    checkDefaultConcern(findings);
+                    checkAccounts(findings);
+                  });
     }
-    DocWriter reply =
-        new DocWriter(1024)
-            .put("healthy", findings.isEmpty())
-            .put("state", view.state().name())
-            .put("term", view.term());
-    view.primary().ifPresent(primary -> reply.put("primary", primary.host().toString()));
-    reply.openArray("problems");
-    findings.forEach(each -> each.write(reply));
-    reply.close().openArray("warnings");
-    exposure.ifPresent(each -> each.finding().write(reply));
-    invocation.reply(reply.close());
+    return HealthReport.of(
+        findings,
+        node.exposure().map(Exposure::finding).stream().toList(),
+        view.state() == MemberState.PRIMARY);
+  }
+
+  private void checkDefaultConcern(List<Finding> into) {
+    WriteConcern usual = node.concerns().defaults().write(false);
+    if (node.concerns().waiters().impossible(usual).isPresent()) {
+      Value w = usual.toDoc().get("w");
+      into.add(
+          new Finding(
+              "defaultWriteConcernUnmet",
+              "every write without a write concern of its own ends with an error, because the set"
+                  + " lacks the members for the default w: "
+                  + Json.write(w),
+              new DocWriter().put("w", w).build()));
+    }
   }
 
   private void checkAccounts(List<Finding> into) {
-    List<Namespace> damaged = data.engine().system().read(Operation.UNSTOPPABLE, AccountDamage::in);
+    List<Namespace> damaged = node.engine().system().read(Operation.UNSTOPPABLE, AccountDamage::in);
     if (!damaged.isEmpty()) {
       DocWriter names = new DocWriter().openArray("collections");
       damaged.forEach(each -> names.add(each.toString()));
       into.add(new Finding("usersDamaged", AccountDamage.describe(damaged), names.close().build()));
     }
-  }
-
-  private boolean isShortOfRoom() {
-    boolean[] isShort = new boolean[1];
-    return data.use(() -> isShort[0] = data.engine().maintenance().isShortOfRoom()) && isShort[0];
   }
 }

@@ -26,10 +26,14 @@ export function verdict({ data, refusals, now, gone }) {
   if (!health) {
     return { tone: "quiet", headline: refusals.health?.errmsg ?? "Checking the set…", detail, findings: [] };
   }
-  const problems = [...health.problems.filter((each) => each !== waiting), ...(primary?.self ? [] : lagging(data))];
+  const unknown = health.problems.some((each) => each.problem === "primarySilent");
+  const problems = [...health.problems.filter((each) => each !== waiting), ...(primary && !unknown ? [] : lagging(data))];
   const findings = [...problems, ...health.warnings];
   if (status && !primary) {
     return { tone: "bad", headline: "The set has no primary", detail, findings };
+  }
+  if (health.writesStopped) {
+    return { tone: "bad", headline: "The set takes no writes", detail, findings };
   }
   return problems.length
     ? { tone: "warn", headline: `The set has ${plural(problems.length, "problem")}`, detail, findings }
@@ -46,7 +50,7 @@ function summary(status) {
 }
 
 /**
- * What replSetHealth says only on the primary.
+ * What replSetHealth learns only from a primary that answers.
  * @param {Data} data
  */
 const lagging = (data) =>

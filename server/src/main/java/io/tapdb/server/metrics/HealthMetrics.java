@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.metrics;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The problems that {@code replSetHealth} lists, as metrics that come and go with them. */
+final class HealthMetrics {
+  private final MultiGauge problems;
+  private volatile double healthy = Double.NaN;
+
+  HealthMetrics(MeterRegistry registry) {
+    problems =
+        MultiGauge.builder("tapdb.health.problems")
+            .description("problems of the set that this member or its primary reports")
+            .register(registry);
+    Gauge.builder("tapdb.healthy", this, metrics -> metrics.healthy)
+        .description("1 if neither this member nor its primary reports a problem")
+        .register(registry);
+  }
+
+  /** Takes a reply; any other document leaves the health unknown. */
+  void update(Doc reply) {
+    Value listed = reply.get("problems");
+    Map<String, Integer> counts = new TreeMap<>();
+    for (Doc each : (listed.isArray() ? listed.doc() : Doc.EMPTY).documents()) {
+      counts.merge(each.get("problem").string(), 1, Integer::sum);
+    }
+    // under load some write is always on its way to the secondaries
+    counts.remove("writesWaitForMembers");
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    counts.forEach((name, count) -> rows.add(MultiGauge.Row.of(Tags.of("problem", name), count)));
+    problems.register(rows, true);
+    healthy = listed.isArray() ? (counts.isEmpty() ? 1 : 0) : Double.NaN;
+  }
+}
