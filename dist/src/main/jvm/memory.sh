@@ -15,11 +15,11 @@ find_wanted_memory() {
   for argument; do
     case $before=$argument in
       --memoryMB=*) wanted_memory=$argument ;;
-      --config=*) config=$argument ;;
+      --config=* | -f=*) config=$argument ;;
     esac
     case $argument in
       --memoryMB=*) wanted_memory=${argument#*=} ;;
-      --config=*) config=${argument#*=} ;;
+      --config=* | -f=*) config=${argument#*=} ;;
     esac
     before=${argument/=/ }
   done

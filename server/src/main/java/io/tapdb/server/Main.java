@@ -2,6 +2,7 @@
 package io.tapdb.server;
 
 import io.tapdb.proto.spelling.Spelling;
+import io.tapdb.server.config.MongodFlags;
 import java.security.Security;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ public final class Main {
   static CommandLine commandLine(ShutdownHook end) {
     CommandLine line = new CommandLine(new StartCommand(end));
     SecurityFlags.addTo(line.getCommandSpec());
+    MongodFlags.addTo(line.getCommandSpec());
     line.setParameterExceptionHandler(
         (refused, given) -> {
           System.err.println("tapdb: " + reason(refused, given) + "; see tapdb start --help");
@@ -63,7 +65,8 @@ public final class Main {
   }
 
   private static boolean hasPassword(String[] arguments) {
-    return Stream.of(arguments).anyMatch(each -> each.matches("(?is)-[^=]*(pas+w|pwd).*"));
+    return Stream.of(arguments)
+        .anyMatch(each -> each.matches("(?is)-[^=]*(pas+w|pwd|token|secret).*"));
   }
 
   /** Names no value: the line ends up in logs, and the value may be that of a misspelt option. */

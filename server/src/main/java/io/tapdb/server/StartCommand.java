@@ -3,11 +3,13 @@ package io.tapdb.server;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.config.AuditOptions;
 import io.tapdb.server.config.ConfigFile;
 import io.tapdb.server.config.EmptyFlags;
 import io.tapdb.server.config.MemoryPlan;
+import io.tapdb.server.config.MongodFlags;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.Rotation;
 import io.tapdb.server.log.ServerLog;
@@ -131,7 +133,7 @@ final class StartCommand implements Callable<Integer> {
   private String logRotate;
 
   @Option(
-      names = "--config",
+      names = {"-f", "--config"},
       paramLabel = "FILE",
       description = "reads options from a YAML file; the command line takes precedence")
   private Path config;
@@ -161,7 +163,8 @@ final class StartCommand implements Callable<Integer> {
     signal.install();
     ConfigFile file = ConfigFile.NONE;
     try {
-      file = config == null ? file : ConfigFile.read(config);
+      ConfigFile ofMongod = MongodFlags.read(spec.commandLine(), storageEngine, parameters);
+      file = (config == null ? file : ConfigFile.read(config)).under(ofMongod);
       ServerOptions options = setOptions.addMembers(options(file.options()), file.options());
       HttpPorts http = httpPorts(file.options());
       AuditOptions.Wanted audited = audit.wanted(file.options()).orElse(null);
@@ -202,10 +205,14 @@ final class StartCommand implements Callable<Integer> {
       log.warn(
           NodeLog.Component.CONTROL,
           LOG_WITHOUT_EFFECT,
-          "The configuration file has settings that have no effect in TapDB",
+          "Some settings of mongod have no effect in TapDB",
           new DocWriter()
-              .put("config", config.toString())
+              .put("config", config == null ? Value.MISSING : Value.of(config.toString()))
               .put("keys", String.join(", ", file.withoutEffect())));
+    }
+    if (file.withoutEffect().contains("--fork")) {
+      // a script would wait for the end of this command, and the log is in a file
+      System.err.println("tapdb: --fork has no effect; the node runs in the foreground");
     }
   }
 
@@ -248,8 +255,7 @@ final class StartCommand implements Callable<Integer> {
           }
         });
     audit.addParameters(set);
-    set.putAll(parameters);
-    String engine = choose(storageEngine, file.get("storageEngine"), ServerOptions.ROCKSDB);
+    String engine = file.getOrDefault("storageEngine", ServerOptions.ROCKSDB);
     if (!List.of(ServerOptions.ROCKSDB, ServerOptions.MEMORY).contains(engine)) {
       throw new ParameterException(
           spec.commandLine(), "--storageEngine is rocksdb or memory, not " + engine);

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StartCommandTest {
   @TempDir Path directory;
@@ -148,8 +150,8 @@ class StartCommandTest {
 
   @Test
   void whatDoesNotExistAtAllIsRefusedByName() {
-    assertThat(refused("--dbpath", dbpath(), "--fork"))
-        .contains("--fork")
+    assertThat(refused("--dbpath", dbpath(), "--shardsvr"))
+        .contains("--shardsvr")
         .doesNotContain("did you mean");
     assertThat(refused("--dbpath", dbpath(), "--prot", "1")).contains("did you mean --port?");
     assertThat(refused("--dbpath", dbpath(), "--tlsAllowInvalidHostnames"))
@@ -157,6 +159,50 @@ class StartCommandTest {
     assertThat(refused("--dbpath", dbpath(), "leftover")).contains("leftover");
     assertThat(refused("--dbpath", dbpath(), "--setParameter", "nonsense=1"))
         .contains("unknown parameter 'nonsense'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--nojournal",
+        "--journal=false",
+        "--repair",
+        "--relaxPermChecks",
+        "--encryptionKeyFile=key",
+        "--kmipServerName=keys",
+        "--ldapServers=directory",
+        "--configExpand=exec",
+        "--proxyPort=1",
+        "--tlsOnNormalPorts",
+        "--tlsFIPSMode",
+        "--sslMode=requireSSL",
+        "--sslAllowInvalidCertificates",
+        "--wiredTigerEngineConfigString=encryption=(name=rotn)",
+        "--setParameter=wiredTigerEngineRuntimeConfig=encryption=(name=rotn)",
+        "--setParameter=opensslCipherConfig=HIGH",
+        "--setParameter=ocspEnabled=true",
+        "--setParameter=enforceUserClusterSeparation=false",
+        "--setParameter=allowRolesFromX509Certificates=false",
+        "--setParameter=processUmask=077",
+        "--setParameter=watchdogPeriodSeconds=60",
+        "--setParameter=recoverFromOplogAsStandalone=true",
+        "--setParameter=syncdelay=0"
+      })
+  void whatConcernsSecurityOrDurabilityIsNeverIgnored(String option) {
+    String name = option.replace("--setParameter=", "").split("=", 2)[0];
+    assertThat(refused("--dbpath", dbpath(), "--port", "0", "--quiet", option)).contains(name);
+  }
+
+  @Test
+  void theValuesOfMongodsOptionsAreChecked() {
+    assertThat(refused("--dbpath", dbpath(), "--wiredTigerCacheSizeGB", "much"))
+        .contains("--wiredTigerCacheSizeGB", "takes a number");
+    assertThat(refused("--dbpath", dbpath(), "--quiet", "leftover")).contains("leftover");
+    assertThat(refused("--dbpath", dbpath(), "--profile", "3")).contains("--profile", "0, 1 or 2");
+    assertThat(refused("--dbpath", dbpath(), "--port", "0", "--profileFilter", "{$nope: 1}"))
+        .contains("profileFilter", "must be a query");
+    assertThat(refused("--dbpath", dbpath(), "--awsIamSessionToken", "pencil"))
+        .doesNotContain("pencil");
   }
 
   @Test
@@ -178,7 +224,7 @@ class StartCommandTest {
     assertThat(refused("--dbpath", dbpath(), "--port", "65536")).contains("--port", "65535");
     assertThat(refused("--dbpath", dbpath(), "--port", "-1")).contains("--port");
     assertThat(refused("--dbpath", dbpath(), "--port", "x")).contains("--port");
-    assertThat(refused("--dbpath", dbpath(), "--storageEngine", "wiredTiger"))
+    assertThat(refused("--dbpath", dbpath(), "--storageEngine", "inMemory"))
         .contains("rocksdb or memory");
     assertThat(refused("--dbpath", dbpath(), "--bind_ip", "no.such.host.invalid", "--port", "0"))
         .contains("no.such.host.invalid");

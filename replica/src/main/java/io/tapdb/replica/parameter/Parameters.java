@@ -3,6 +3,7 @@ package io.tapdb.replica.parameter;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.mirrorreads.MirrorParameters;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -190,6 +192,13 @@ public final class Parameters {
   /** The fraction of slow operations that is logged. */
   public final Parameter<Double> slowOpSampleRate =
       add(Parameter.fraction("slowOpSampleRate", 1, 0, 1));
+
+  /** The profiling level of users' databases until {@code profile} sets one. */
+  public final Parameter<Integer> profilingMode = add(ProfilerParameter.mode("profilingMode"));
+
+  /** The filter of the profiler until {@code profile} sets one. */
+  public final Parameter<Optional<Doc>> profileFilter =
+      add(ProfilerParameter.filter("profileFilter"));
 
   /** Whether the log hides the values in the commands and documents of clients. */
   public final Parameter<Boolean> redactClientLogData =

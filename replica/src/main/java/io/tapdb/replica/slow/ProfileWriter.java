@@ -65,8 +65,13 @@ final class ProfileWriter {
     List<Doc> documents = batch.stream().map(Waiting::document).toList();
     // a failed profile write must not affect any operation
     Runnable done = () -> workers.execute(() -> release(batch));
+    withData(() -> store(into, documents, done), done);
+  }
+
+  /** Runs a step, which has to lead to {@code done}; if it cannot run, that is called at once. */
+  private void withData(Runnable step, Runnable done) {
     try {
-      if (!data.use(() -> insert(into, documents, done))) {
+      if (!data.use(step)) {
         done.run();
       }
     } catch (TapdbException refused) {
@@ -80,14 +85,34 @@ final class ProfileWriter {
   }
 
   /**
-   * Writes them, unless the collection was dropped with its database, which ends profiling there.
+   * Writes them. Without the collection, the database is new or was dropped, and has the node's
+   * usual level. If that is not off, the collection is created, but never a database for it.
    */
-  private void insert(Namespace into, List<Doc> documents, Runnable done) {
-    if (!data.engine().listings().isCapped(into)) {
-      profiles.level(into.database(), Profiles.OFF);
+  private void store(Namespace into, List<Doc> documents, Runnable done) {
+    if (data.engine().listings().isCapped(into)) {
+      insert(into, documents, done);
+      return;
+    }
+    String database = into.database();
+    if (profiles.level(database) != Profiles.OFF) {
+      profiles.forget(database);
+    }
+    if (profiles.level(database) == Profiles.OFF
+        || !data.engine().listings().databases().contains(database)) {
       done.run();
       return;
     }
+    Runnable insert = () -> withData(() -> insert(into, documents, done), done);
+    data.engine()
+        .catalogChanges()
+        .create(
+            into,
+            Profiles.COLLECTION_OPTIONS,
+            this::refuseIfLocked,
+            WriteListener.of((made, at) -> workers.execute(insert), failure -> done.run()));
+  }
+
+  private void insert(Namespace into, List<Doc> documents, Runnable done) {
     data.engine()
         .writes()
         .insert(

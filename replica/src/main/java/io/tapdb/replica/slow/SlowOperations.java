@@ -41,7 +41,7 @@ public final class SlowOperations {
   private final NodeClock clock;
   private final NodeLog log;
   private final RandomGenerator random;
-  private final Profiles profiles = new Profiles();
+  private final Profiles profiles;
   private final Latencies latencies = new Latencies();
   private final CollectionUsages uses = new CollectionUsages();
   private final LongAdder keysExamined = new LongAdder();
@@ -64,6 +64,11 @@ public final class SlowOperations {
     this.clock = clock;
     this.log = log;
     this.random = random;
+    this.profiles = new Profiles(parameters.profilingMode.get());
+    parameters
+        .profileFilter
+        .get()
+        .ifPresent(query -> profiles.filter(Profiles.Filter.of(query, data)));
     this.writer = new ProfileWriter(data, profiles, workers);
   }
 

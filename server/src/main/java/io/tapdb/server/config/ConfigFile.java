@@ -15,11 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A configuration file in mongod's format, with its keys mapped to command-line options. Unknown
- * keys are refused, so that nobody relies on a setting that has no effect.
+ * A configuration file in mongod's format, with its keys mapped to command-line options; mongod's
+ * own options are read as such keys too. Unknown keys are refused, so that nobody relies on a
+ * setting that has no effect.
  *
  * @param options option names as on the command line, parameters as {@code setParameter.name}
- * @param withoutEffect keys of mongod that mean nothing to TapDB, and whose absence does no harm
+ * @param withoutEffect keys and options of mongod that mean nothing to TapDB, and whose absence
+ *     does no harm
  * @param parameterLines the line of each parameter below {@code setParameter}, by its name
  */
 public record ConfigFile(
@@ -45,12 +47,31 @@ public record ConfigFile(
         PlainSettings.isPlain(text)
             ? PlainSettings.read(path, text)
             : YamlSettings.read(path, text);
+    return of(settings);
+  }
+
+  static ConfigFile of(ConfigSettings settings) throws IOException {
     ConfigFile file =
         new ConfigFile(new LinkedHashMap<>(), new ArrayList<>(), new LinkedHashMap<>());
     for (String key : settings.values().keySet()) {
       file.add(settings, key);
     }
     return file;
+  }
+
+  /** These settings, with others that take precedence. */
+  public ConfigFile under(ConfigFile other) {
+    ConfigFile both =
+        new ConfigFile(
+            new LinkedHashMap<>(options),
+            new ArrayList<>(withoutEffect),
+            new LinkedHashMap<>(parameterLines));
+    both.options.putAll(other.options);
+    both.withoutEffect.addAll(other.withoutEffect);
+    both.parameterLines
+        .keySet()
+        .removeIf(name -> other.options.containsKey(ConfigKeys.PARAMETER + name));
+    return both;
   }
 
   /** The line of the parameter that an error message names, if the file sets one. */
@@ -69,7 +90,10 @@ public record ConfigFile(
       throw settings.refused("sets " + key + " to '" + value + "'", key, "; it takes " + kind);
     }
     if (key.equals(ConfigKeys.ENGINE) && value.equals("wiredTiger")) {
-      withoutEffect.add(key);
+      options.put(option, ServerOptions.ROCKSDB);
+      withoutEffect.add(settings.written(key));
+    } else if (IgnoredKeys.kind(key).isPresent()) {
+      ignore(settings, key, value);
     } else if (key.equals(ConfigKeys.ALL_ADDRESSES)) {
       addAllAddresses(settings, value);
     } else if (key.startsWith(ConfigKeys.PARAMETER)) {
@@ -83,10 +107,18 @@ public record ConfigFile(
         throw settings.refused(
             "sets " + key + " to " + value, key, "; TapDB only supports " + only);
       }
-    } else if (IgnoredKeys.kind(key).isPresent()) {
-      withoutEffect.add(key);
     } else {
       throw unknown(settings, key);
+    }
+  }
+
+  private void ignore(ConfigSettings settings, String key, String value) throws IOException {
+    if (IgnoredKeys.asksForEncryption(key, value)) {
+      throw settings.refused(
+          "asks for encryption in " + key, key, "; encrypt the file system instead");
+    }
+    if (!IgnoredKeys.isMet(key, value)) {
+      withoutEffect.add(settings.written(key));
     }
   }
 

@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 final class ConfigKeys {
   static final String PARAMETER = "setParameter.";
   static final String ENGINE = "storage.engine";
-  static final String AUDIT_FILTER = "auditLog.filter";
+  private static final String AUDIT_FILTER = "auditLog.filter";
+  private static final String PROFILE_FILTER = "operationProfiling.filter";
+  private static final String PROFILING_MODE = "operationProfiling.mode";
   static final String LOG_ROTATE = "systemLog.logRotate";
   static final String MEMBERS = "replication.members";
   static final String BIND_IP = "net.bindIp";
@@ -37,6 +39,8 @@ final class ConfigKeys {
               "replication.enableMajorityReadConcern", PARAMETER + "enableMajorityReadConcern"),
           Map.entry("operationProfiling.slowOpThresholdMs", PARAMETER + "slowOpThresholdMs"),
           Map.entry("operationProfiling.slowOpSampleRate", PARAMETER + "slowOpSampleRate"),
+          Map.entry(PROFILING_MODE, PARAMETER + "profilingMode"),
+          Map.entry(PROFILE_FILTER, PARAMETER + "profileFilter"),
           Map.entry("systemLog.path", "logpath"),
           Map.entry(LOG_ROTATE, "logRotate"),
           Map.entry("systemLog.verbosity", PARAMETER + "logLevel"),
@@ -52,9 +56,7 @@ final class ConfigKeys {
   private static final Map<String, String> FIXED =
       Map.ofEntries(
           Map.entry("systemLog.destination", "file"),
-          Map.entry("systemLog.logAppend", "true"),
           Map.entry("storage.journal.enabled", "true"),
-          Map.entry("operationProfiling.mode", "off"),
           Map.entry("net.ssl.mode", "disabled"));
 
   /** The keys that take a truth value, besides those for security and those without effect. */
@@ -63,8 +65,7 @@ final class ConfigKeys {
           ALL_ADDRESSES,
           "replication.enableMajorityReadConcern",
           "security.redactClientLogData",
-          "storage.journal.enabled",
-          "systemLog.logAppend");
+          "storage.journal.enabled");
 
   /** Sections of mongod's file whose other keys are refused, because they would be missed. */
   private static final List<String> MISSING =
@@ -97,8 +98,16 @@ final class ConfigKeys {
     if (key.equals(LOG_ROTATE)) {
       return ValueKind.ROTATION;
     }
+    if (key.equals(PROFILING_MODE)) {
+      return ValueKind.PROFILING;
+    }
     boolean isFlag = FLAGS.contains(key) || (security != null && security.isFlag());
     return isFlag ? ValueKind.FLAG : IgnoredKeys.kind(key).orElse(ValueKind.TEXT);
+  }
+
+  /** Whether a key takes a query, which YAML may write as a section. */
+  static boolean isQuery(String key) {
+    return key.equals(AUDIT_FILTER) || key.equals(PROFILE_FILTER);
   }
 
   /** Whether it is a feature of MongoDB that TapDB lacks. */

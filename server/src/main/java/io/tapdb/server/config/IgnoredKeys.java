@@ -39,6 +39,10 @@ final class IgnoredKeys {
     add("", FLAG, "systemLog.quiet", "systemLog.traceAllExceptions");
     add("", NUMBER, "net.maxIncomingConnections", "storage.journal.commitIntervalMs");
     add("", TEXT, "net.serviceExecutor", "systemLog.syslogFacility", "systemLog.timeStampFormat");
+    add("", FLAG, "systemLog.logAppend", "systemLog.cpu");
+    add("", NUMBER, "net.listenBacklog", "net.reservedAdminThreads");
+    add("", NUMBER, "operationProfiling.rateLimit");
+    add("", TEXT, "replication.secondaryIndexPrefetch");
     add("cloud.monitoring.free.", TEXT, "state", "tags", "url");
     add("net.compression.", TEXT, "compressors");
     add("net.http.", FLAG, "enabled", "JSONPEnabled", "RESTInterfaceEnabled");
@@ -84,7 +88,28 @@ final class IgnoredKeys {
 
   /** What such a key takes; empty for any other key. */
   static Optional<ValueKind> kind(String key) {
-    return Optional.ofNullable(KEYS.get(key));
+    return key.startsWith(ConfigKeys.PARAMETER)
+            && IgnoredParameters.NAMES.contains(key.substring(ConfigKeys.PARAMETER.length()))
+        ? Optional.of(TEXT)
+        : Optional.ofNullable(KEYS.get(key));
+  }
+
+  /** Whether TapDB does what a value of such a key asks for anyway, so that nothing is ignored. */
+  static boolean isMet(String key, String value) {
+    return switch (key) {
+      case "systemLog.logAppend" -> value.equals("true");
+      case "security.javascriptEnabled" -> value.equals("false");
+      // the oplog is synced as soon as it has new entries
+      case "storage.journal.commitIntervalMs", ConfigKeys.PARAMETER + "journalCommitInterval" ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** Whether a value for WiredTiger does more than to tune it. */
+  static boolean asksForEncryption(String key, String value) {
+    return (key.endsWith(".configString") || key.endsWith(".wiredTigerEngineRuntimeConfig"))
+        && value.contains("encryption");
   }
 
   static Set<String> all() {

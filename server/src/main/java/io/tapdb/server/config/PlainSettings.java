@@ -3,49 +3,13 @@ package io.tapdb.server.config;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the format that mongod had before YAML: a line {@code option = value} for each option. */
 final class PlainSettings {
   private static final Pattern LINE = Pattern.compile("([A-Za-z_][\\w.]*)\\s*=\\s*(.*)");
-  private static final Set<String> YES = Set.of("true", "yes", "on", "1", "");
-  private static final Set<String> NO = Set.of("false", "no", "off", "0");
-
-  /** Options whose names are not those of TapDB's command line. */
-  private static final Map<String, String> KEYS =
-      Map.ofEntries(
-          Map.entry("dbpath", "storage.dbPath"),
-          Map.entry("storageEngine", "storage.engine"),
-          Map.entry("directoryperdb", "storage.directoryPerDB"),
-          Map.entry("journal", "storage.journal.enabled"),
-          Map.entry("nojournal", "storage.journal.enabled"),
-          Map.entry("noauth", "security.authorization"),
-          Map.entry("smallfiles", "storage.mmapv1.smallFiles"),
-          Map.entry("noprealloc", "storage.mmapv1.preallocDataFiles"),
-          Map.entry("nssize", "storage.mmapv1.nsSize"),
-          Map.entry("port", "net.port"),
-          Map.entry("bind_ip", "net.bindIp"),
-          Map.entry("bind_ip_all", "net.bindIpAll"),
-          Map.entry("maxConns", "net.maxIncomingConnections"),
-          Map.entry("ipv6", "net.ipv6"),
-          Map.entry("nohttpinterface", "net.http.enabled"),
-          Map.entry("rest", "net.http.RESTInterfaceEnabled"),
-          Map.entry("replSet", "replication.replSetName"),
-          Map.entry("oplogSize", "replication.oplogSizeMB"),
-          Map.entry("logpath", "systemLog.path"),
-          Map.entry("logappend", "systemLog.logAppend"),
-          Map.entry("logRotate", "systemLog.logRotate"),
-          Map.entry("quiet", "systemLog.quiet"),
-          Map.entry("slowms", "operationProfiling.slowOpThresholdMs"),
-          Map.entry("memoryMB", "processManagement.memoryMB"),
-          Map.entry("fork", "processManagement.fork"),
-          Map.entry("pidfilepath", "processManagement.pidFilePath"));
 
   private PlainSettings() {}
 
@@ -66,8 +30,7 @@ final class PlainSettings {
   }
 
   static ConfigSettings read(Path path, String text) throws IOException {
-    ConfigSettings settings =
-        new ConfigSettings(path, new LinkedHashMap<>(), new LinkedHashMap<>());
+    ConfigSettings settings = ConfigSettings.ofFile(path);
     List<String> lines = text.lines().map(PlainSettings::content).toList();
     for (int i = 0; i < lines.size(); i++) {
       Matcher line = LINE.matcher(lines.get(i));
@@ -81,54 +44,19 @@ final class PlainSettings {
     return settings;
   }
 
-  /** Versions before 0.7.0 read the other spellings of "true" as "access control is on". */
-  private static boolean isOpen(ConfigSettings settings, String key, String value, int line)
+  private static void add(ConfigSettings settings, String option, String value, int line)
       throws IOException {
-    boolean isOpen = isOn(settings, key, value);
-    if (isOpen && !value.equals("true")) {
+    String key = MongodOptions.key(option, value);
+    settings.lines().put(key, line);
+    // versions before 0.7.0 read the other spellings of "true" as "access control is on"
+    if (option.equals("noauth")
+        && !value.equals("true")
+        && MongodOptions.isOn(settings, key, value)) {
       throw new IOException(
           "noauth in line "
               + line
               + " turns access control off; write noauth = true if that is meant");
     }
-    return isOpen;
-  }
-
-  private static void add(ConfigSettings settings, String option, String value, int line)
-      throws IOException {
-    String key = key(option, value);
-    settings.lines().put(key, line);
-    settings.put(
-        key,
-        switch (option) {
-          case "auth" -> isOn(settings, key, value) ? "enabled" : "disabled";
-          case "noauth" -> isOpen(settings, key, value, line) ? "disabled" : "enabled";
-          case "nojournal" -> String.valueOf(!isOn(settings, key, value));
-          case "setParameter" -> value.substring(value.indexOf('=') + 1);
-          default ->
-              ConfigKeys.kind(key) == ValueKind.FLAG
-                  ? String.valueOf(isOn(settings, key, value))
-                  : value;
-        });
-  }
-
-  private static String key(String option, String value) {
-    if (option.equals("setParameter")) {
-      return ConfigKeys.PARAMETER + value.substring(0, Math.max(0, value.indexOf('=')));
-    }
-    return SecuritySetting.byOptionName(option)
-        .map(SecuritySetting::key)
-        .orElse(KEYS.getOrDefault(option, option));
-  }
-
-  /** In this format mongod takes more truth values than in YAML. */
-  private static boolean isOn(ConfigSettings settings, String key, String value)
-      throws IOException {
-    String word = value.toLowerCase(Locale.ROOT);
-    if (!YES.contains(word) && !NO.contains(word)) {
-      throw settings.refused(
-          "has '" + value + "' for " + key, key, "; it takes true or false, yes or no, on or off");
-    }
-    return YES.contains(word);
+    MongodOptions.add(settings, option, value);
   }
 }

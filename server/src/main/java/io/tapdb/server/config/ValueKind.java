@@ -8,6 +8,7 @@ enum ValueKind {
   FLAG("true or false", "true|false"),
   ENABLED("enabled or disabled", "enabled|disabled"),
   ROTATION("rename or reopen", "rename|reopen"),
+  PROFILING("off, slowOp or all", "off|slowOp|all"),
   NUMBER("a number", "[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?"),
   TEXT("text", "(?s).*");
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +32,7 @@ final class YamlSettings {
   private final Map<String, String> passwords = new HashMap<>();
 
   private YamlSettings(Path path) {
-    settings = new ConfigSettings(path, new LinkedHashMap<>(), new LinkedHashMap<>());
+    settings = ConfigSettings.ofFile(path);
   }
 
   static ConfigSettings read(Path path, String text) throws IOException {
@@ -128,7 +127,7 @@ final class YamlSettings {
       Object value = single(key, entry.getValue());
       if (!(value instanceof Map<?, ?> inner)) {
         settings.put(key, passwords.getOrDefault(key, value.toString()));
-      } else if (prefix.equals(ConfigKeys.PARAMETER) || key.equals(ConfigKeys.AUDIT_FILTER)) {
+      } else if (prefix.equals(ConfigKeys.PARAMETER) || ConfigKeys.isQuery(key)) {
         settings.put(key, Json.write(document(key, inner)));
       } else {
         flatten(key + ".", inner);

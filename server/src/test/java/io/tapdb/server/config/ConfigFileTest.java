@@ -239,8 +239,8 @@ class ConfigFileTest {
   @Test
   void fixedSettingsAcceptOnlyTheirSupportedValue() throws IOException {
     assertThat(read("systemLog: {logAppend: true}\nnet: {ssl: {mode: disabled}}\n")).isEmpty();
-    assertThatThrownBy(() -> read("systemLog: {logAppend: false}\n"))
-        .hasMessageContaining("systemLog.logAppend")
+    assertThatThrownBy(() -> read("storage: {journal: {enabled: false}}\n"))
+        .hasMessageContaining("storage.journal.enabled")
         .hasMessageContaining("only supports true");
   }
 

@@ -130,6 +130,7 @@ class MemoryPlanTest {
 
     assertThat(run(find, "--config", file.toString()))
         .isEqualTo(ConfigFile.read(file).options().getOrDefault("memoryMB", ""));
+    assertThat(run(find, "-f", file.toString())).isEqualTo(run(find, "--config=" + file));
     assertThat(run(find, "--memoryMB=999", "--config=" + file)).isEqualTo("999");
   }
 

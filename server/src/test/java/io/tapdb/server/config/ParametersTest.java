@@ -67,6 +67,7 @@ class ParametersTest {
       """
       enableTestCommands | START | true | true | 'maybe'
       auditAuthorizationSuccess | ALWAYS | false | true | 'maybe'
+      profilingMode | START | 'off' | 'slowOp' | 'slow'
       redactClientLogData | ALWAYS | false | true | 'maybe'
       enableLocalhostAuthBypass | START | true | false | 'maybe'
       authenticationMechanisms | START | ['MONGODB-X509', 'SCRAM-SHA-1', 'SCRAM-SHA-256'] \
@@ -202,6 +203,8 @@ class ParametersTest {
       }
       ROWS.forEach(row -> names.remove(row.name()));
       names.removeAll(WITH_CERTIFICATES);
+      // it takes any document; ProfilingModeTest has it
+      names.remove("profileFilter");
       assertThat(names).as("parameters that need a row in TABLE").isEmpty();
       for (Row row : ROWS) {
         Doc details = all.get(row.name()).doc();

@@ -4,7 +4,6 @@ package io.tapdb.replica.command.admin;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -20,7 +19,6 @@ import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.parameter.Parameter;
 import io.tapdb.replica.parameter.Parameters;
-import io.tapdb.replica.slow.FilterBudget;
 import io.tapdb.replica.slow.Profiles;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.Set;
@@ -38,7 +36,6 @@ public final class ProfileCommand extends Command {
           .build();
 
   private static final Set<String> FIELDS = Set.of("slowms", "sampleRate", "filter");
-  private static final long PROFILE_BYTES = 1 << 20;
   private static final int READ_ONLY = -1;
 
   private final NodeData data;
@@ -150,10 +147,7 @@ public final class ProfileCommand extends Command {
     if (!given.isDocument()) {
       throw new TapdbException(ErrorCode.BAD_VALUE, "Expected an object, or the string \"unset\".");
     }
-    Doc document = given.doc().detached();
-    // the filter outlives a rollback, and must not keep the engine of before
-    return new Profiles.Filter(
-        document, FilterBudget.bounded(budget -> data.engine().reads().filter(document, budget)));
+    return Profiles.Filter.of(given.doc().detached(), data);
   }
 
   /** Creates the profile collection if it does not exist, and starts profiling. */
@@ -164,12 +158,11 @@ public final class ProfileCommand extends Command {
       invocation.reply(reply);
       return;
     }
-    Doc options = new DocWriter().put("capped", true).put("size", PROFILE_BYTES).build();
     data.engine()
         .catalogChanges()
         .create(
             records,
-            options,
+            Profiles.COLLECTION_OPTIONS,
             invocation.operation(),
             WriteListener.of(
                 (made, at) -> {

@@ -12,7 +12,6 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.slow.Profiles;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.Set;
 
@@ -58,9 +57,9 @@ public final class DropDatabaseCommand extends Command {
             acknowledgement.listener(invocation, concern, existed -> reply(database, existed)));
   }
 
-  /** Profiling ends with the database. */
+  /** A profiling level ends with its database. */
   private DocWriter reply(String database, boolean existed) {
-    slow.profiles().level(database, Profiles.OFF);
+    slow.profiles().forget(database);
     slow.uses().forget(each -> each.database().equals(database));
     DocWriter reply = new DocWriter(64);
     return existed ? reply.put("dropped", database) : reply;

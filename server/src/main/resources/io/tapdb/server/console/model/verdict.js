@@ -27,7 +27,10 @@ export function verdict({ data, refusals, now, gone }) {
     return { tone: "quiet", headline: refusals.health?.errmsg ?? "Checking the set…", detail, findings: [] };
   }
   const unknown = health.problems.some((each) => each.problem === "primarySilent");
-  const problems = [...health.problems.filter((each) => each !== waiting), ...(primary && !unknown ? [] : lagging(data))];
+  const problems = [
+    ...health.problems.filter((each) => each !== waiting),
+    ...(primary && !unknown ? [] : lagging(data)),
+  ];
   const findings = [...problems, ...health.warnings];
   if (status && !primary) {
     return { tone: "bad", headline: "The set has no primary", detail, findings };
