@@ -67,7 +67,7 @@ public record HealthReport(List<Finding> problems, List<Finding> warnings, boole
   public HealthReport withSilentPrimary(String primary, String reason) {
     List<Finding> all = new ArrayList<>(problems);
     String text = " has not reported its problems, and only it knows whether writes succeed: ";
-    all.add(about(primary, "primarySilent", text + reason.lines().findFirst().orElse("")));
+    all.add(about(primary, "primarySilent", text + reason));
     return new HealthReport(all, warnings, writesStopped);
   }
 

@@ -80,7 +80,10 @@ public final class ReplSetHealthCommand extends SetCommand {
         new DocWriter().put(name(), OWN).build(),
         PRIMARY_MILLIS,
         reply -> done.accept(own.withPrimary(primary.toString(), reply, self)),
-        failure -> done.accept(own.withSilentPrimary(primary.toString(), failure.reason())));
+        failure -> {
+          String why = failure.code() == 0 ? "it does not answer" : failure.reason();
+          done.accept(own.withSilentPrimary(primary.toString(), why));
+        });
   }
 
   private HealthReport examine(SetView view, List<Finding> ofLinks) {
