@@ -49,6 +49,7 @@ class ChangesTest {
           indexes: [{name: 'i'}]                  | indexes: []               | true  | [{dropIndexes: c, index: i}]
           indexes: [{name: 'i', hidden: true}]    | indexes: [{name: 'i'}]    | false | [{collMod: c, index: {name: i, hidden: false}}]
           indexes: [{name: 'i', unique: true}]    | indexes: [{name: 'i'}]    | false | IMPOSSIBLE
+          indexes: [{name: 'i', background: true, hidden: true}] | indexes: [{name: 'i', sparse: false}] | true | [{collMod: c, index: {name: i, hidden: false}}]
           """)
   void collection(String present, String wanted, boolean drops, String changes) {
     assertThat(shown(CollectionChanges.of(definition(wanted), definition(present), drops)))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class DumpRestoreTest {
   private static final String UNIQUE =
-      "{indexes: [{key: {u: 1}, name: 'u', unique: true}, {key: {v: 1}, name: 'v'}]}";
+      "{indexes: [{key: {u: 1}, name: 'u', unique: true}, {key: {v: 1}, name: 'v', background: true}]}";
 
   private static RunningServer set;
   private static RawClient client;
@@ -95,6 +95,7 @@ class DumpRestoreTest {
         .contains("\"test.b\" lacks a document: _id 2: E11000", "\"test.b\" lacks the index u: ");
     assertThat(documents("b")).isEqualTo("[{_id: 2}, {_id: 1}]");
     assertThat(indexes("b")).containsExactly("_id_", "v");
+    assertThat(client.ok("{listIndexes: 'b'}").toString()).contains("\"background\": true");
   }
 
   @Test
