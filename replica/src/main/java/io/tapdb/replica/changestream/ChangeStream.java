@@ -130,8 +130,7 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
       throw StreamErrors.idModified(token, event);
     }
     int seen = request.splits() ? seenFragments() : 0;
-    // releases before 0.8.0 split all that is larger than a document, and the client may go on
-    // there
+    // the client may resume within an event that a release before 0.8.0 has split earlier
     if (event.length() <= (seen > 0 ? LargeEvent.MAX_BYTES : LargeEvent.MAX_WHOLE_BYTES)) {
       waiting.add(event);
     } else if (request.splits()) {
