@@ -15,6 +15,7 @@ import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
+import io.tapdb.replica.slow.OperationRecord;
 import io.tapdb.replica.slow.SlowOperations;
 import java.time.ZoneId;
 import java.util.function.Supplier;
@@ -111,18 +112,18 @@ public final class RequestEnd implements Invocation.Consumer {
     if (profiled == null) {
       deliver(ended.sink(), sent, ended.mayLoseReply());
     } else {
-      deliverAfter(profiled, ended, sent);
+      deliverAfter(profiled, ended, sent, failure);
     }
   }
 
   /** A client that has its reply finds the request in the profile. */
-  private void deliverAfter(Doc record, Invocation ended, Doc reply) {
+  private void deliverAfter(Doc record, Invocation ended, Doc reply, TapdbException failure) {
     ReplySink sink = ended.sink();
     boolean mayLose = ended.mayLoseReply();
     Reservation held = operations.memory().operations().open();
     held.growAnyway((long) record.length() + reply.length());
     slow.profile(
-        ended.database(),
+        OperationRecord.database(ended.operation(), failure),
         record,
         () -> {
           try (held) {
@@ -143,6 +144,9 @@ public final class RequestEnd implements Invocation.Consumer {
   private Doc record(Invocation ended, boolean writes, Doc reply, TapdbException failure) {
     if (ended.found() != null) {
       audit.ended(ended.spec().name(), ended.operation(), reply, failure);
+    }
+    if (ended.isRetryable() && RetriedStatements.areAll(reply)) {
+      ended.operation().markUnprofiled();
     }
     Doc profiled = null;
     if (ended.clearance() != Clearance.NONE) {

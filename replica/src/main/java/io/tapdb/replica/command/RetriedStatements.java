@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.node.OpCounters;
 import java.util.List;
@@ -29,6 +30,12 @@ public final class RetriedStatements {
   static int in(Doc reply) {
     Value several = reply.get("retriedStmtIds");
     return several.isArray() ? several.doc().size() : reply.has("retriedStmtId") ? 1 : 0;
+  }
+
+  /** Whether an earlier attempt had executed all of an insert or a {@code findAndModify}. */
+  static boolean areAll(Doc reply) {
+    Value inserted = reply.get("n");
+    return in(reply) >= (inserted.isNumber() ? Math.max(1, Numbers.toLong(inserted)) : 1);
   }
 
   /** Counts a retried write, if its reply lists such statements. */

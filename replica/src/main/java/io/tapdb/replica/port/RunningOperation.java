@@ -35,7 +35,7 @@ public final class RunningOperation implements Operation {
   private volatile boolean ended;
   private volatile Object plan = "";
   private volatile boolean longPoll;
-  private boolean profiledInParts;
+  private boolean unprofiled;
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
   private final WorkMeter meter = new WorkMeter(this);
@@ -200,13 +200,13 @@ public final class RunningOperation implements Operation {
     return longPoll;
   }
 
-  /** Notes that the profiler has been given its statements, which stand for it. */
-  public void markProfiledInParts() {
-    profiledInParts = true;
+  /** Keeps it out of the profile, which has its statements or an earlier attempt of it. */
+  public void markUnprofiled() {
+    unprofiled = true;
   }
 
-  public boolean isProfiledInParts() {
-    return profiledInParts;
+  public boolean isUnprofiled() {
+    return unprofiled;
   }
 
   /** Removes the deadline, for commands where it only limits how long to wait for data. */

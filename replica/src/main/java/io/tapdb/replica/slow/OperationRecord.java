@@ -19,6 +19,7 @@ public final class OperationRecord {
   /** Nothing longer is the name of a collection, and a report would copy it for each request. */
   private static final int MAX_TARGET_BYTES = 1024;
 
+  private static final String RENAME = "renameCollection";
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final int MAX_INHERITED_BYTES = 4096;
 
@@ -53,11 +54,26 @@ public final class OperationRecord {
       return operation.database();
     }
     Value target = operation.command().get(first.equals("getMore") ? "collection" : first);
-    return operation.database()
-        + "."
-        + (target.isString() && target.length() <= MAX_TARGET_BYTES && !Secrets.isSecret(first)
-            ? Secrets.hide(target.string())
-            : "$cmd");
+    if (!target.isString() || target.length() > MAX_TARGET_BYTES || Secrets.isSecret(first)) {
+      return operation.database() + ".$cmd";
+    }
+    return (first.equals(RENAME) ? "" : operation.database() + ".") + Secrets.hide(target.string());
+  }
+
+  /**
+   * The database in whose profile an operation belongs: for a rename, that of its collection.
+   *
+   * @param failure null if it succeeded
+   */
+  public static String database(RunningOperation operation, TapdbException failure) {
+    Doc command = operation.command();
+    return failure == null && RENAME.equals(command.firstName()) && command.get(RENAME).isString()
+        ? command.get(RENAME).string().split("\\.", 2)[0]
+        : operation.database();
+  }
+
+  String database() {
+    return database(operation, failure);
   }
 
   /** The attributes of its log line. */

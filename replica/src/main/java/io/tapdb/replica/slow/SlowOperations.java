@@ -159,7 +159,7 @@ public final class SlowOperations {
     if ((wanted || verbose) && record.hasResult()) {
       log.info(component(name), LOG_SLOW, "Slow query", record.line());
     }
-    int level = operation.isProfiledInParts() ? Profiles.OFF : profiles.level(operation.database());
+    int level = operation.isUnprofiled() ? Profiles.OFF : profiles.level(record.database());
     return level == Profiles.ALL || (level == Profiles.SLOW && wanted)
         ? record.document(clock.millis())
         : null;

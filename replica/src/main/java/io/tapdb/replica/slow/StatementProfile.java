@@ -43,7 +43,7 @@ public final class StatementProfile {
    * @param then runs when readers see the record, or at once if there is none
    */
   public void ended(Statement statement, Runnable then) {
-    operation.markProfiledInParts();
+    operation.markUnprofiled();
     long nanos = operation.runningNanos() - nanosBefore;
     String database = statement.namespace().database();
     Doc record = slow.selected(database, nanos, now -> document(statement, nanos, now));
@@ -59,6 +59,11 @@ public final class StatementProfile {
     } else {
       slow.profile(database, record, next);
     }
+  }
+
+  /** Leaves out a statement that an earlier attempt has executed. */
+  public void skip() {
+    operation.markUnprofiled();
   }
 
   private Doc document(Statement statement, long nanos, long nowMillis) {

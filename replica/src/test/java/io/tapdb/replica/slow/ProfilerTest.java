@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.Pending;
+import io.tapdb.replica.ScriptedMembership;
 import io.tapdb.replica.TestNode;
 import java.util.Arrays;
 import java.util.List;
@@ -18,12 +20,19 @@ import org.junit.jupiter.api.Test;
 
 /** Goal: a program can count its queries and statements in {@code system.profile}. */
 class ProfilerTest {
-  private final TestNode node = TestNode.start();
+  private final ScriptedMembership set = new ScriptedMembership();
+  private final TestNode node = TestNode.with().membership(set).start();
 
   @BeforeEach
   void begin() {
+    becomePrimary();
     node.fill("c", 1, 5, "n: #");
     node.ok("{profile: 2}");
+  }
+
+  private void becomePrimary() {
+    set.become(ScriptedMembership.config(1), MemberState.PRIMARY, 0);
+    node.commitsAlone(set);
   }
 
   @AfterEach
@@ -113,6 +122,28 @@ class ProfilerTest {
                 "{update: 0, filter: {}, multi: false, updateMods: {}, upsert: false}",
                 "{delete: 0, filter: {_id: 6}, multi: false}"));
     assertThat(show(node.ok("admin", "{count: 'system.profile'}"), "n")).isEqualTo("0");
+  }
+
+  @Test
+  void aRetryIsNotRecordedAgain() {
+    String session = ", lsid: {id: {$uuid: '00112233-4455-6677-8899-aabbccddeeff'}}, txnNumber: ";
+    int number = 0;
+    for (String write :
+        List.of(
+            "{insert: 'c', documents: [{_id: 6}, {_id: 7}]",
+            "{delete: 'c', deletes: [{q: {_id: 1}, limit: 1}]",
+            "{findAndModify: 'c', query: {_id: 2}, remove: true")) {
+      String request = write + session + "{$numberLong: '" + ++number + "'}}";
+      node.ok(request);
+      node.ok(request);
+      assertThat(stored()).as(write).isEqualTo(number);
+    }
+  }
+
+  @Test
+  void aRenameIsRecordedWithItsCollection() {
+    node.ok("admin", "{renameCollection: 'test.c', to: 'test.d'}");
+    assertThat(shown(records("command"), "ns")).containsExactly("\"test.c\"");
   }
 
   @Test

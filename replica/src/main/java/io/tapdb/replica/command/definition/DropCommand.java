@@ -45,12 +45,14 @@ public final class DropCommand extends Command {
     Namespace namespace = Targets.stored(data, Targets.collection(invocation, arguments));
     check(namespace);
     WriteConcern concern = acknowledgement.concern(invocation);
+    boolean isSeries = data.engine().listings().isTimeSeries(namespace);
     data.engine()
         .catalogChanges()
         .drop(
             namespace,
             invocation.operation(),
-            acknowledgement.listener(invocation, concern, indexes -> reply(namespace, indexes)));
+            acknowledgement.listener(
+                invocation, concern, indexes -> reply(namespace, indexes, isSeries)));
   }
 
   private void check(Namespace namespace) {
@@ -67,10 +69,10 @@ public final class DropCommand extends Command {
   }
 
   /** Dropping a collection that does not exist succeeds. */
-  private DocWriter reply(Namespace namespace, int indexes) {
+  private DocWriter reply(Namespace namespace, int indexes, boolean isSeries) {
     slow.uses().forget(namespace);
     DocWriter reply = new DocWriter(64);
-    if (indexes > 0) {
+    if (indexes > 0 || (indexes == 0 && isSeries)) {
       reply.put("nIndexesWas", indexes);
     }
     return indexes < 0 ? reply : reply.put("ns", namespace.toString());

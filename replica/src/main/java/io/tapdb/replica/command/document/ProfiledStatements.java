@@ -66,6 +66,11 @@ final class ProfiledStatements {
 
   /** Records the result of the statement at that index, or of the inserts that begin there. */
   void succeeded(int index, Namespace namespace, Object result, Runnable then) {
+    if (isRepeated(result)) {
+      profile.skip();
+      then.run();
+      return;
+    }
     DocWriter counts = new DocWriter(64);
     int statements = 1;
     switch (result) {
@@ -84,6 +89,16 @@ final class ProfiledStatements {
     Doc shown = shown(given.subList(index, index + statements));
     boolean searches = !(result instanceof InsertResult);
     end(new StatementProfile.Statement(namespace, shown, counts.build(), searches, null), then);
+  }
+
+  private static boolean isRepeated(Object result) {
+    return switch (result) {
+      case UpdateResult updated -> updated.repeated();
+      case DeleteResult deleted -> deleted.repeated();
+      case InsertResult inserted ->
+          inserted.errors().isEmpty() && inserted.repeated().size() == inserted.inserted();
+      default -> false;
+    };
   }
 
   /** Records the error of the statement at that index. */
