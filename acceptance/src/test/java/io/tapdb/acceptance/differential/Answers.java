@@ -23,13 +23,16 @@ final class Answers {
   /** Holds the documents of the collection after a write. */
   static final String STORED = "stored";
 
+  /** Holds what {@link Surroundings} has observed. */
+  static final String AROUND = "around";
+
   /** The name that scripts give to an array without a defined order, as from {@code $addToSet}. */
   private static final String BAG = "bag";
 
   private static final Set<String> OF_THE_SERVER =
       Set.of("$clusterTime", "operationTime", "electionId", "opTime", "bytesFreed", "ok");
   private static final Set<String> OF_AN_ERROR =
-      Set.of("code", "errorLabels", "index", "errInfo", STORED);
+      Set.of("code", "errorLabels", "index", "errInfo", STORED, AROUND);
   private static final BsonString TIME_SERIES = new BsonString("s");
   private static final Duration RECENT = Duration.ofDays(1);
 

@@ -69,7 +69,12 @@ final class Comparison {
     if (!replies.leaveSameData()) {
       effects = null;
     }
-    return Tolerance.covering(replies).or(() -> opinions.covering(replies));
+    Replies results = replies.resultsOnly();
+    Optional<String> ofAround = Tolerance.coveringAround(replies.aroundOnly());
+    if (replies.differAround() && (ofAround.isEmpty() || results.agree())) {
+      return ofAround;
+    }
+    return Tolerance.covering(results).or(() -> opinions.covering(results));
   }
 
   private void reset() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DifferentialTest {
   private static final int SEEDS = 1000;
-  private static final int SERIES_SEEDS = 12;
+  private static final int EXTRA_SEEDS = 12;
   private static final String OPLOG = "--oplogSize=200";
 
   @TempDir private Path directory;
@@ -51,8 +51,9 @@ class DifferentialTest {
       long seed = first;
       long end = System.nanoTime() + length.toNanos();
       do {
-        if (System.getProperty("rule") == null && (seed - 1) % SEEDS < SERIES_SEEDS) {
+        if (System.getProperty("rule") == null && (seed - 1) % SEEDS < EXTRA_SEEDS) {
           search.compare("SERIES", seed);
+          search.compare("AROUND", seed);
         }
         search.compare(System.getProperty("rule", "SCRIPT"), seed++);
       } while (seed - first < maxSeeds

@@ -28,6 +28,30 @@ record Replies(List<BsonDocument> script, BsonDocument mongod, BsonDocument tapd
     return Values.rewritten(Answers.of(command(), reply), replacement).asDocument();
   }
 
+  /** The same without what stands around the results. */
+  Replies resultsOnly() {
+    return new Replies(script, withoutAround(mongod), withoutAround(tapdb));
+  }
+
+  /** What stands around the results, without them. */
+  Replies aroundOnly() {
+    BsonDocument none = new BsonDocument();
+    return new Replies(
+        script, mongod.getDocument(Answers.AROUND, none), tapdb.getDocument(Answers.AROUND, none));
+  }
+
+  /** Whether a command that had the same effect on both servers has other surroundings. */
+  boolean differAround() {
+    return Answers.code(mongod) == Answers.code(tapdb) && !aroundOnly().agree() && leaveSameData();
+  }
+
+  private static BsonDocument withoutAround(BsonDocument reply) {
+    BsonDocument rest = new BsonDocument();
+    rest.putAll(reply);
+    rest.remove(Answers.AROUND);
+    return rest;
+  }
+
   /** Whether the script can go on. */
   boolean leaveSameData() {
     return Requests.onlyReads(command())
@@ -49,6 +73,9 @@ record Replies(List<BsonDocument> script, BsonDocument mongod, BsonDocument tapd
 
   /** What shrinking keeps, and differences are grouped by. */
   String kind() {
+    if (differAround()) {
+      return command().getFirstKey() + ": around the result";
+    }
     return command().getFirstKey() + ": MongoDB " + outcome(mongod) + ", TapDB " + outcome(tapdb);
   }
 

@@ -58,10 +58,9 @@ class RepliesTest {
           {aggregate: {$ln: 1}}  | {r: 0.1} | {r: 0.1000001}           | false
           {aggregate: {$ln: 1}}  | {r: 1.0} | {r: 1}                   | false
           {aggregate: {$abs: 1}} | {r: 0.1} | {r: 0.10000000000000002} | false
-          {update: {u: {a: 1}}}     | {nModified: 1, stored: [1]} | {nModified: 0, stored: [1]} | true
-          {update: {u: {a: 1}}}     | {nModified: 1, stored: [1]} | {nModified: 0, stored: [2]} | false
-          {update: {u: {a: 1}}}     | {nModified: 0, stored: [1]} | {nModified: 1, stored: [1]} | false
-          {update: {u: {$set: {}}}} | {nModified: 1, stored: [1]} | {nModified: 0, stored: [1]} | false
+          {dropDatabase: 1}      | {}       | {dropped: 'test'}        | true
+          {dropDatabase: 1}      | {}       | {dropped: 'test', n: 1}  | false
+          {update: {u: {a: 1}}}  | {nModified: 1} | {nModified: 0}     | false
           """)
   void aToleranceCoversNothingNextToIt(
       String command, String mongod, String tapdb, boolean isCovered) {
@@ -69,20 +68,43 @@ class RepliesTest {
         .isEqualTo(isCovered);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {insert: 1}     | {time: 1}                      | {time: 1}                | true
+          {insert: 1}     | {time: 1}                      | {time: 2}                | false
+          {delete: 1}     | {profile: [1, 2]}              | {profile: [1]}           | false
+          {collMod: 1}    | {oplog: [{o: {a: 1, b: 1}}]}   | {oplog: [{o: {a: 1}}]}   | true
+          {collMod: 1}    | {oplog: [{o: {a: 1, b: 1}}]}   | {oplog: [{o: {a: 2}}]}   | false
+          {create: 'v'}   | {oplog: [1], definitions: [1]} | {definitions: [1]}       | true
+          {create: 'v'}   | {oplog: [1], definitions: [1]} | {definitions: [2]}       | false
+          """)
+  void whatStandsAroundAResultCounts(String command, String mongod, String tapdb, boolean passes) {
+    Replies replies = replies(command, "{around: " + mongod + "}", "{around: " + tapdb + "}");
+    assertThat(
+            !replies.differAround() || Tolerance.coveringAround(replies.aroundOnly()).isPresent())
+        .isEqualTo(passes);
+  }
+
   private static String section(String page, String heading) throws IOException {
     String text = Files.readString(Path.of(System.getProperty("tapdb.root"), "docs", page));
-    return text.split("\n## " + heading)[1].split("\n## ")[0].replaceAll("\\s+", " ");
+    String level = heading.substring(0, heading.indexOf(' ') + 1);
+    return text.split("\n" + heading)[1].split("\n" + level)[0].replaceAll("\\s+", " ");
   }
 
   @Test
   void everyToleranceIsDocumented() throws IOException {
     String differences =
-        section("compatibility.md", "What differs")
-            + section("change-streams.md", "Differences from MongoDB")
-            + section("collation.md", "Limits and versions");
+        section("compatibility.md", "## What differs")
+            + section("commands.md", "### The oplog")
+            + section("change-streams.md", "## Differences from MongoDB")
+            + section("collation.md", "## Limits and versions");
     assertThat(
             Stream.concat(
-                Tolerance.ALL.stream().map(Tolerance::quote),
+                Stream.concat(Tolerance.ALL.stream(), Tolerance.AROUND.stream())
+                    .map(Tolerance::quote),
                 Stream.of(Tolerance.OTHER_PLAN, Tolerance.SEVERAL_MISTAKES, Tolerance.AFTER_NULL)))
         .filteredOn(quote -> !differences.contains(quote))
         .as("quotes that are not under \"What differs\"")

@@ -4,6 +4,7 @@ package io.tapdb.acceptance.differential;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -29,6 +30,22 @@ final class Requests {
 
   static boolean writesDocuments(BsonDocument command) {
     return WRITES.contains(command.getFirstKey());
+  }
+
+  static boolean defines(BsonDocument command) {
+    return command.getFirstKey().matches("(create|drop|collMod|rename).*");
+  }
+
+  static boolean writesResults(BsonDocument command) {
+    return stages(command).stream()
+        .anyMatch(stage -> stage.containsKey("$out") || stage.containsKey("$merge"));
+  }
+
+  /** Whether it is no list of statements, of which the last may change nothing. */
+  static boolean hasOneStep(BsonDocument command) {
+    return Stream.of("updates", "deletes", "ops")
+            .noneMatch(list -> command.get(list) instanceof BsonArray all && all.size() > 1)
+        && stages(command).stream().noneMatch(stage -> stage.containsKey("$merge"));
   }
 
   static boolean opensStream(BsonDocument command) {

@@ -12,7 +12,7 @@ class ScriptsTest {
   @Test
   void everyRuleIsUsed() {
     assertThat(
-            Stream.of("SCRIPT", "SERIES")
+            Stream.of("SCRIPT", "SERIES", "AROUND")
                 .flatMap(rule -> Search.SCRIPTS.reachableFrom(rule).keySet().stream()))
         .containsAll(Search.SCRIPTS.names());
   }

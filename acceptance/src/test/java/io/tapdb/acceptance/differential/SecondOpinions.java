@@ -46,7 +46,7 @@ final class SecondOpinions {
   private Replies endingWith(Replies replies, BsonDocument read) {
     List<BsonDocument> script = new ArrayList<>(replies.script());
     script.set(script.size() - 1, read);
-    return new Replies(script, mongod.play(read), tapdb.play(read));
+    return new Replies(script, mongod.play(read), tapdb.play(read)).resultsOnly();
   }
 
   private Optional<String> coveringWhole(Replies replies) {
@@ -80,7 +80,7 @@ final class SecondOpinions {
     }
     setEngine("trySbeRestricted");
     return others.stream()
-        .map(other -> new Replies(replies.script(), other, replies.tapdb()))
+        .map(other -> new Replies(replies.script(), other, replies.tapdb()).resultsOnly())
         .toList();
   }
 
@@ -103,7 +103,7 @@ final class SecondOpinions {
       }
       last = mongod.play(hiding);
     }
-    return List.of(new Replies(replies.script(), last, replies.tapdb()));
+    return List.of(new Replies(replies.script(), last, replies.tapdb()).resultsOnly());
   }
 
   /** Otherwise MongoDB may drop what later stages do not need before an earlier one has seen it. */

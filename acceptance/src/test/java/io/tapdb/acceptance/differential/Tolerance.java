@@ -5,6 +5,7 @@ import static io.tapdb.acceptance.differential.Blurs.inField;
 import static io.tapdb.acceptance.differential.Blurs.without;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -112,6 +113,10 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               replies ->
                   !replies.mongod().containsKey("hidden_old")
                       && replies.agreeWith(without("hidden_old", "hidden_new"))),
+          of(
+              "Replies keep what programs may read",
+              "^\\{dropDatabase",
+              apartFrom(without("dropped"))),
           of(
               "other arrays for parallel",
               "",
@@ -282,6 +287,21 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
               "partitionBy.*\\$expMovingAvg",
               apartFrom(value -> Blurs.lastDigits(Answers.withoutNumberType(value)))));
 
+  /** These cover only what stands around results, and nothing else covers that. */
+  static final List<Tolerance> AROUND =
+      List.of(
+          of(
+              "Views are part of the catalog",
+              "^\\{(create|drop): \"v\"",
+              apartFrom(without("oplog"))),
+          of("those of an ordinary collection", "^\\{create: \"s\"", apartFrom(without("oplog"))),
+          of("`abortIndexBuild` without `cause`", "^\\{createIndexes", apartFrom(without("cause"))),
+          of("created without `temp`", "\\$out", apartFrom(without("temp"))),
+          of(
+              "only the options whose values have changed",
+              "^\\{collMod",
+              Tolerance::logsFewerOptions));
+
   static final List<Tolerance> ALL =
       Stream.of(OF_WRITES, OF_DEFINITIONS, OF_OPTIONS, OF_QUERIES, OF_EXPRESSIONS)
           .flatMap(List::stream)
@@ -296,8 +316,16 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
     if (Answers.code(replies.tapdb()) == INTERNAL_ERROR) {
       return Optional.empty();
     }
+    return first(ALL, replies);
+  }
+
+  static Optional<String> coveringAround(Replies replies) {
+    return first(AROUND, replies);
+  }
+
+  private static Optional<String> first(List<Tolerance> among, Replies replies) {
     String command = Values.text(replies.command());
-    return ALL.stream()
+    return among.stream()
         .filter(each -> each.commands.matcher(command).find() && each.test.test(replies))
         .map(Tolerance::quote)
         .findFirst();
@@ -316,6 +344,19 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
   private static Predicate<Replies> codes(int mongod, int tapdb) {
     return replies ->
         Answers.code(replies.mongod()) == mongod && Answers.code(replies.tapdb()) == tapdb;
+  }
+
+  /** The definitions, which are compared as well, show that nothing is missing. */
+  private static boolean logsFewerOptions(Replies around) {
+    boolean logsNothing = options(around.tapdb()).isEmpty();
+    return around.agreeWith(logsNothing ? without("oplog", "time", "profile") : without("oplog"))
+        && options(around.mongod()).containsAll(options(around.tapdb()));
+  }
+
+  private static List<Map.Entry<String, BsonValue>> options(BsonDocument around) {
+    return around.getArray("oplog").stream()
+        .flatMap(entry -> entry.asDocument().getDocument("o").entrySet().stream())
+        .toList();
   }
 
   private static boolean isASecondLater(Replies replies) {
