@@ -120,6 +120,7 @@ db.c.updateOne({_id: 1}, {$set: {n: 2}});
 db.c.find({_id: 1}).sort({n: 1}).toArray();
 db.c.aggregate([{$group: {_id: null, n: {$sum: 1}}}]).toArray();
 print(db.c.countDocuments());
+console.log(process.env.HOME, require("fs").readFileSync("/dev/null", "utf8"));
 db.c.find()'
 
 # Starts the node whose classes are archived, and sets its port when it accepts connections. It is a member of a set,

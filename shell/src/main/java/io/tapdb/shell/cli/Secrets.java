@@ -18,6 +18,8 @@ public final class Secrets {
               "|",
               "\\bpwd['\"]?\\s*[:=]" + TYPED,
               "\\.\\s*(?:auth|changeUserPassword)\\s*\\([^,){]*," + TYPED,
+              "\\bconnect\\s*\\([^,)]*,[^,)]*," + TYPED,
+              "\\b(?:connect|Mongo)\\s*\\(\\s*['\"`]\\S*:\\S*@",
               "://[^\\s/]*:\\S*@",
               "(?i:KeyFilePassword)"));
 

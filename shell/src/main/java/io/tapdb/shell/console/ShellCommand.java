@@ -70,6 +70,7 @@ public final class ShellCommand implements Callable<Integer> {
     StandardOutput output = new StandardOutput(palette);
     try (ScriptEngine engine = new ScriptEngine(output);
         ShellClient client = new ShellClient(connecting.join())) {
+      engine.startedWith(commandLine(), !work.isGiven());
       engine.start(client);
       if (dialogue) {
         return new InteractiveShell(engine, client, output, quiet).run();
@@ -80,6 +81,13 @@ public final class ShellCommand implements Callable<Integer> {
     } catch (CompletionException failed) {
       return cannotConnect(failed.getCause(), dialogue);
     }
+  }
+
+  /** The words of {@code process.argv}: those that cannot have a password. */
+  private List<String> commandLine() {
+    List<String> words = new ArrayList<>(List.of("tapdb", "shell"));
+    given.stream().filter(one -> !one.contains("://")).forEach(words::add);
+    return words;
   }
 
   private CompletableFuture<TapClient> connect(String uri) {

@@ -34,17 +34,6 @@ public final class JsonText {
     return write(value, CANONICAL);
   }
 
-  /** The value on several lines, indented by this many spaces. */
-  public static String indented(BsonValue value, boolean relaxed, int spaces) {
-    return write(
-        value,
-        JsonWriterSettings.builder()
-            .outputMode(relaxed ? JsonMode.RELAXED : JsonMode.EXTENDED)
-            .indent(true)
-            .indentCharacters(" ".repeat(spaces))
-            .build());
-  }
-
   private static String write(BsonValue value, JsonWriterSettings settings) {
     StringWriter out = new StringWriter();
     JsonWriter writer = new JsonWriter(out, settings);
@@ -54,8 +43,7 @@ public final class JsonText {
     }
     CODEC.encode(writer, new BsonDocument("", value), CONTEXT);
     String wrapped = out.toString();
-    int start = settings.isIndent() ? wrapped.indexOf(':') + 2 : BEFORE.length();
     int end = wrapped.lastIndexOf('}');
-    return wrapped.substring(start, end).strip();
+    return wrapped.substring(BEFORE.length(), end).strip();
   }
 }

@@ -47,7 +47,8 @@ final class BulkCalls {
     TapOptions options = options(body);
     switch (only.getKey()) {
       case "insertOne" ->
-          bulk.insertOne(body.containsKey("document") ? part(body, "document") : body);
+          bulk.insertOne(
+              WriteCalls.inserted(body.containsKey("document") ? part(body, "document") : body));
       case "updateOne" -> {
         if (body.isArray("update")) {
           bulk.updateOne(part(body, "filter"), stages(body), options);

@@ -8,6 +8,7 @@ import io.tapdb.driver.TapTimeoutException;
 import io.tapdb.driver.TapWriteConcernException;
 import io.tapdb.driver.TapWriteException;
 import io.tapdb.driver.TapWriteException.WriteError;
+import java.io.UncheckedIOException;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -30,11 +31,12 @@ final class Failures {
     return switch (failure) {
       case TapWriteException writes -> ofWrites(writes);
       case TapCommandException command -> ofServer(command);
-      case TapNetworkException network -> ofClient("TapNetworkError", network);
-      case TapTimeoutException timeout -> ofClient("TapTimeoutError", timeout);
-      case TapException other -> ofClient("TapClientError", other);
+      case TapNetworkException network -> ofClient("MongoNetworkError", network);
+      case TapTimeoutException timeout -> ofClient("MongoServerSelectionError", timeout);
+      case TapException other -> ofClient("MongoDriverError", other);
+      case UncheckedIOException file -> FileCalls.describe(file.getCause());
       case JsonParseException json -> ofClient("SyntaxError", json);
-      default -> ofClient("TapInvalidArgumentError", failure);
+      default -> ofClient("MongoInvalidArgumentError", failure);
     };
   }
 
@@ -53,7 +55,10 @@ final class Failures {
 
   private static BsonDocument ofServer(TapCommandException failure) {
     BsonDocument info =
-        new BsonDocument("kind", new BsonString("server"))
+        new BsonDocument(
+                "kind",
+                new BsonString(
+                    failure instanceof TapWriteConcernException ? "writeConcern" : "server"))
             .append("message", new BsonString(failure.errmsg()))
             .append("code", new BsonInt32(failure.code()))
             .append("codeName", new BsonString(failure.codeName()))

@@ -2,6 +2,7 @@
 package io.tapdb.shell.script;
 
 import io.tapdb.driver.TapException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.bson.BsonInvalidOperationException;
@@ -45,6 +46,7 @@ final class HostFunctions {
     } catch (TapException
         | IllegalArgumentException
         | IllegalStateException
+        | UncheckedIOException
         | JsonParseException
         | BsonSerializationException
         | BsonInvalidOperationException failure) {

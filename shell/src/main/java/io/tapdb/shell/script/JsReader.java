@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.script;
 
+import io.tapdb.shell.print.Palette;
+import io.tapdb.shell.print.Pretty;
 import io.tapdb.shell.print.Verbatim;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.bson.BsonArray;
 import org.bson.BsonBinary;
@@ -33,23 +38,24 @@ import org.graalvm.polyglot.Value;
 /**
  * Converts JavaScript values to BSON.
  *
- * <p>Whole numbers that fit become int32 and all others double. Numbers that were read as doubles
- * from a document stay doubles unless they have been changed.
+ * <p>Whole numbers that fit become int32, all others double, and BigInts int64. Numbers that were
+ * read as doubles from a document stay doubles unless they have been changed.
  */
 final class JsReader {
   private static final int DEEPEST = 200;
 
   /** How to treat values that exist only in JavaScript. */
   private enum Purpose {
-    /** For the server: functions are omitted, undefined becomes null, and the depth is limited. */
+    /** For the server: functions become code, undefined becomes null, and the depth is limited. */
     DOCUMENT,
+    /** For output as JSON: the same, but functions are omitted. */
+    JSON,
     /** For display: everything has some representation. */
     DISPLAY
   }
 
   private final Value kindOf;
   private final Value textOf;
-  private final Value fromMap;
   private final Value rememberedDoubles;
   private final JsWriter writer;
 
@@ -57,7 +63,6 @@ final class JsReader {
   JsReader(Value tap, JsWriter writer) {
     this.kindOf = tap.getMember("kindOf");
     this.textOf = tap.getMember("textOf");
-    this.fromMap = tap.getMember("fromMap");
     this.rememberedDoubles = tap.getMember("rememberedDoubles");
     this.writer = writer;
   }
@@ -80,6 +85,11 @@ final class JsReader {
   /** The value as sent to the server. */
   BsonValue read(Value value) {
     return read(value, Purpose.DOCUMENT, 0);
+  }
+
+  /** The value for output as JSON. */
+  BsonValue readForJson(Value value) {
+    return read(value, Purpose.JSON, 0);
   }
 
   /** The value for display. */
@@ -116,7 +126,7 @@ final class JsReader {
       return BsonBoolean.valueOf(value.asBoolean());
     }
     if (value.isNumber()) {
-      return number(value, false);
+      return isBigInt(value) ? bigInt(value, purpose) : number(value);
     }
     if (value.isString()) {
       return new BsonString(value.asString());
@@ -140,33 +150,65 @@ final class JsReader {
       return new Verbatim("[Host object]");
     }
     if (isFunction(value)) {
-      return new Verbatim(functionText(value));
-    }
-    if (value.hasArrayElements() && !kind(value).equals("bytes")) {
-      return array(value, purpose, depth);
+      return purpose == Purpose.DOCUMENT
+          ? new BsonJavaScript(value.invokeMember("toString").asString())
+          : new Verbatim(functionText(value));
     }
     String kind = value.hasMembers() ? kind(value) : "other";
+    if (value.hasArrayElements() && !kind.equals("bytes")) {
+      return array(value, purpose, depth);
+    }
+    boolean shown = purpose == Purpose.DISPLAY;
     return switch (kind) {
       case "object" -> document(value, purpose, depth);
-      case "map" -> document(fromMap.execute(value), purpose, depth);
+      case "custom" ->
+          shown
+              ? document(value, purpose, depth)
+              : read(value.invokeMember("toBSON"), purpose, depth + 1);
+      case "map" -> map(value, purpose, depth);
       case "date" -> date(value, purpose);
-      case "error", "shown", "cursor", "deferred", "promise", "other" ->
+      case "set" -> shown ? set(value, depth) : document(value, purpose, depth);
+      case "error" -> shown ? new Verbatim("[" + value + "]") : document(value, purpose, depth);
+      case "shown", "cursor", "stream", "deferred", "promise", "other" ->
           ofJavaScriptAlone(value, kind, purpose);
       default -> scalar(value, kind, depth);
     };
   }
 
+  private BsonDocument map(Value map, Purpose purpose, int depth) {
+    BsonDocument document = new BsonDocument();
+    for (Value entries = map.getHashEntriesIterator(); entries.hasIteratorNextElement(); ) {
+      Value entry = entries.getIteratorNextElement();
+      Value key = entry.getArrayElement(0);
+      document.put(
+          key.isString() ? key.asString() : key.toString(),
+          read(entry.getArrayElement(1), purpose, depth + 1));
+    }
+    return document;
+  }
+
+  private Verbatim set(Value set, int depth) {
+    List<String> elements = new ArrayList<>();
+    for (Value each = set.getIterator(); each.hasIteratorNextElement(); ) {
+      BsonValue element = read(each.getIteratorNextElement(), Purpose.DISPLAY, depth + 1);
+      elements.add(Pretty.line(element, Palette.PLAIN));
+    }
+    return new Verbatim(
+        elements.isEmpty()
+            ? "Set(0) {}"
+            : "Set(" + elements.size() + ") { " + String.join(", ", elements) + " }");
+  }
+
   private Verbatim ofJavaScriptAlone(Value value, String kind, Purpose purpose) {
-    if (purpose == Purpose.DOCUMENT) {
+    if (purpose != Purpose.DISPLAY) {
       throw new IllegalArgumentException(
           "A document cannot hold " + value.getMetaObject().getMetaSimpleName() + " objects");
     }
     return new Verbatim(
         switch (kind) {
           case "shown" -> text(value);
-          case "cursor", "deferred" -> "[Cursor]";
+          case "cursor", "stream", "deferred" -> "[Cursor]";
           case "promise" -> "[Promise]";
-          case "error" -> "[" + value + "]";
           default -> value.toString();
         });
   }
@@ -177,17 +219,18 @@ final class JsReader {
     return named ? "[Function: " + name.asString() + "]" : "[Function (anonymous)]";
   }
 
-  private static BsonValue number(Value value, boolean asDouble) {
-    if (!asDouble && value.fitsInInt()) {
-      return new BsonInt32(value.asInt());
+  private static BsonValue number(Value value) {
+    return value.fitsInInt() ? new BsonInt32(value.asInt()) : new BsonDouble(value.asDouble());
+  }
+
+  private static BsonValue bigInt(Value value, Purpose purpose) {
+    if (purpose == Purpose.DISPLAY) {
+      return new Verbatim(value.asBigInteger() + "n");
     }
-    if (isBigInt(value)) {
-      if (!value.fitsInLong()) {
-        throw new IllegalArgumentException(value + " does not fit into 64 bits");
-      }
-      return new BsonInt64(value.asLong());
+    if (!value.fitsInLong()) {
+      throw new IllegalArgumentException(value + " does not fit into 64 bits");
     }
-    return new BsonDouble(value.asDouble());
+    return new BsonInt64(value.asLong());
   }
 
   private static boolean isBigInt(Value value) {
@@ -199,7 +242,7 @@ final class JsReader {
     if (value.isInstant()) {
       return new BsonDateTime(value.asInstant().toEpochMilli());
     }
-    if (purpose == Purpose.DOCUMENT) {
+    if (purpose != Purpose.DISPLAY) {
       throw new IllegalArgumentException("The date is invalid");
     }
     return new Verbatim("Invalid Date");
@@ -212,7 +255,7 @@ final class JsReader {
       Value element = value.getArrayElement(i);
       array.add(
           !doubles.isEmpty() && doubles.contains(Long.toString(i))
-              ? number(element, true)
+              ? new BsonDouble(element.asDouble())
               : withoutFunction(read(element, purpose, depth + 1), purpose));
     }
     return array;
@@ -220,7 +263,7 @@ final class JsReader {
 
   /** In an array a function becomes null, so that the other elements keep their index. */
   private static BsonValue withoutFunction(BsonValue value, Purpose purpose) {
-    return purpose == Purpose.DOCUMENT && value instanceof Verbatim ? BsonNull.VALUE : value;
+    return purpose == Purpose.JSON && value instanceof Verbatim ? BsonNull.VALUE : value;
   }
 
   private BsonDocument document(Value value, Purpose purpose, int depth) {
@@ -229,8 +272,8 @@ final class JsReader {
     for (String key : value.getMemberKeys()) {
       Value field = value.getMember(key);
       if (!doubles.isEmpty() && doubles.contains(key)) {
-        document.put(key, number(field, true));
-      } else if (purpose == Purpose.DISPLAY || !isFunction(field)) {
+        document.put(key, new BsonDouble(field.asDouble()));
+      } else if (purpose != Purpose.JSON || !isFunction(field)) {
         document.put(key, read(field, purpose, depth + 1));
       }
     }
@@ -264,13 +307,11 @@ final class JsReader {
     Value tag = value.getMember("_tag");
     return switch (kind) {
       case "objectId" -> new BsonObjectId(new ObjectId(text));
-      case "long" -> new BsonInt64(Long.parseLong(text));
+      case "long" -> new BsonInt64(new BigInteger(text).longValue());
       case "int" -> new BsonInt32(Integer.parseInt(text));
       case "double" -> new BsonDouble(Double.parseDouble(text));
       case "decimal" -> new BsonDecimal128(Decimal128.parse(text));
-      case "timestamp" ->
-          new BsonTimestamp(
-              Integer.parseUnsignedInt(text), Integer.parseUnsignedInt(tag.asString()));
+      case "timestamp" -> new BsonTimestamp(Long.parseUnsignedLong(text));
       case "binary" -> new BsonBinary((byte) tag.asInt(), Base64.getDecoder().decode(text));
       case "minKey" -> new BsonMinKey();
       case "maxKey" -> new BsonMaxKey();
@@ -298,11 +339,11 @@ final class JsReader {
     return options.toString();
   }
 
-  private static byte[] bytes(Value array) {
-    byte[] bytes = new byte[Math.toIntExact(array.getArraySize())];
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = (byte) array.getArrayElement(i).asInt();
-    }
+  /** The bytes of a {@code Uint8Array}. */
+  static byte[] bytes(Value array) {
+    byte[] bytes = new byte[array.getMember("byteLength").asInt()];
+    long offset = array.getMember("byteOffset").asLong();
+    array.getMember("buffer").readBuffer(offset, bytes, 0, bytes.length);
     return bytes;
   }
 }

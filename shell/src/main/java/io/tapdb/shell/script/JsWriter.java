@@ -3,6 +3,8 @@ package io.tapdb.shell.script;
 
 import io.tapdb.shell.print.Palette;
 import io.tapdb.shell.print.Pretty;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -26,6 +28,7 @@ final class JsWriter {
   private final Value newArray;
   private final Value define;
   private final Value rememberDoubles;
+  private final Value asReference;
   private final Value undefined;
   private boolean doublesRemembered;
 
@@ -42,6 +45,7 @@ final class JsWriter {
     this.define = make.getMember("define");
     this.undefined = make.getMember("nothing");
     this.rememberDoubles = tap.getMember("rememberDoubles");
+    this.asReference = tap.getMember("asReference");
   }
 
   /** Whether any object remembers which of its numbers are doubles. */
@@ -99,7 +103,23 @@ final class JsWriter {
       }
     }
     remember(object, wholeDoubles);
-    return object;
+    return document.isString("$ref") && document.containsKey("$id")
+        ? asReference.execute(object)
+        : object;
+  }
+
+  /** The bytes in a new {@code Uint8Array}. */
+  Value bytes(byte[] bytes) {
+    Value array = make("Uint8Array", bytes.length);
+    Value target = array.getMember("buffer");
+    ByteBuffer rest = ByteBuffer.wrap(bytes);
+    while (rest.remaining() >= Long.BYTES) {
+      target.writeBufferLong(ByteOrder.BIG_ENDIAN, rest.position(), rest.getLong());
+    }
+    while (rest.hasRemaining()) {
+      target.writeBufferByte(rest.position(), rest.get());
+    }
+    return array;
   }
 
   private Value array(BsonArray array) {

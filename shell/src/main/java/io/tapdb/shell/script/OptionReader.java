@@ -6,6 +6,7 @@ import io.tapdb.driver.TapReadConcern;
 import io.tapdb.driver.TapReadPreference;
 import io.tapdb.driver.TapWriteConcern;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,7 @@ final class OptionReader {
       case "bypassDocumentValidation" -> all.bypassDocumentValidation(truth(name, value));
       case "returnDocument" -> all.returnNew(isAfter(value));
       case "returnNewDocument", "new" -> all.returnNew(truth(name, value));
+      case "returnOriginal" -> all.returnNew(!truth(name, value));
       case "comment" -> all.field(name, value);
       case "writeConcern", "readConcern", "readPreference" -> all;
       default -> throw new IllegalArgumentException("There is no option '" + name + "'");
@@ -111,36 +113,53 @@ final class OptionReader {
               ? TapWriteConcern.of(w.asString().getValue())
               : TapWriteConcern.of((int) number("w", w));
     }
-    if (given.containsKey("j")) {
-      concern = concern.withJournal(truth("j", given.get("j")));
-    }
-    if (given.containsKey("wtimeout")) {
-      concern = concern.withTimeoutMillis(number("wtimeout", given.get("wtimeout")));
-    }
-    for (String name : given.keySet()) {
-      if (!List.of("w", "j", "wtimeout").contains(name)) {
-        throw new IllegalArgumentException("A write concern has no '" + name + "'");
-      }
+    for (Map.Entry<String, BsonValue> field : given.entrySet()) {
+      String name = field.getKey();
+      concern =
+          switch (name) {
+            case "w" -> concern;
+            case "j", "journal", "fsync" -> concern.withJournal(truth(name, field.getValue()));
+            case "wtimeout", "wtimeoutMS" ->
+                concern.withTimeoutMillis(number(name, field.getValue()));
+            default -> throw new IllegalArgumentException("A write concern has no '" + name + "'");
+          };
     }
     return concern;
   }
 
-  /** A read preference, given as its mode or as {@code {mode: …}}. */
+  /** A read preference, given as its mode or as {@code {mode, tags, maxStalenessSeconds}}. */
   static TapReadPreference readPreference(BsonValue value) {
     BsonValue mode = value.isDocument() ? value.asDocument().get("mode") : value;
     if (mode == null || !mode.isString()) {
       throw new IllegalArgumentException("A read preference has a mode, such as 'primary'");
     }
-    return ShellClient.preferenceOf(mode.asString().getValue());
+    TapReadPreference preference = TapReadPreference.of(mode.asString().getValue());
+    BsonDocument given = value.isDocument() ? value.asDocument() : new BsonDocument();
+    if (given.containsKey("tags")) {
+      preference =
+          preference.withTagSets(
+              documents("tags", given.get("tags")).stream().map(OptionReader::tags).toList());
+    }
+    BsonValue staleness = given.get("maxStalenessSeconds");
+    return staleness == null
+        ? preference
+        : preference.withMaxStalenessSeconds((int) number("maxStalenessSeconds", staleness));
   }
 
-  /** The read concern in the options, or null. */
+  private static Map<String, String> tags(BsonDocument set) {
+    Map<String, String> tags = new LinkedHashMap<>();
+    set.forEach((name, value) -> tags.put(name, text(name, value)));
+    return tags;
+  }
+
+  /** The read concern in the options, given as its level or as {@code {level}}, or null. */
   static TapReadConcern readConcern(BsonDocument options) {
     if (!options.containsKey("readConcern")) {
       return null;
     }
-    BsonDocument given = document("readConcern", options.get("readConcern"));
-    String level = given.getString("level", new org.bson.BsonString("")).getValue();
+    BsonValue given = options.get("readConcern");
+    String level =
+        text("readConcern", given.isDocument() ? given.asDocument().get("level", given) : given);
     return Arrays.stream(TapReadConcern.values())
         .filter(concern -> concern.level().equals(level))
         .findFirst()

@@ -44,7 +44,7 @@ public final class ResultPrinter {
       case "cursor" -> start(value);
       case "stream" -> follow(value);
       case "deferred" -> print(value.invokeMember("finish"));
-      case "promise" -> print(Promises.settled(value));
+      case "promise" -> print(engine.settled(value));
       case "shown" -> shown(value);
       default -> plain(value);
     }
@@ -73,7 +73,7 @@ public final class ResultPrinter {
     if (value.isString()) {
       text(value.asString());
     } else if (form == Form.JSON) {
-      output.line(JsonText.relaxed(engine.forDocument(value)));
+      output.line(JsonText.relaxed(engine.forJson(value)));
     } else {
       output.line(Pretty.print(engine.forDisplay(value), output.palette()));
     }

@@ -28,9 +28,12 @@ record ScriptArguments(JsReader reader, JsWriter writer) {
     return reader.readDocument(argument, what);
   }
 
-  /** The options argument, which may be missing. */
+  /** The options argument, which may be missing, without the options that are null or undefined. */
   BsonDocument options(Value argument) {
-    return argument.isNull() ? new BsonDocument() : reader.readDocument(argument, "The options");
+    BsonDocument options =
+        argument.isNull() ? new BsonDocument() : reader.readDocument(argument, "The options");
+    options.values().removeIf(BsonValue::isNull);
+    return options;
   }
 
   static ShellClient client(Value argument) {
@@ -57,8 +60,7 @@ record ScriptArguments(JsReader reader, JsWriter writer) {
     }
     if (options.containsKey("readPreference")) {
       collection =
-          collection.withReadPreference(
-              ShellClient.preferenceOf(options.getString("readPreference").getValue()));
+          collection.withReadPreference(OptionReader.readPreference(options.get("readPreference")));
     }
     return collection;
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.script;
 
-import io.tapdb.driver.TapClient;
 import io.tapdb.shell.cli.Passwords;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +38,7 @@ public final class ScriptEngine implements AutoCloseable {
           "explain",
           "collection",
           "database",
+          "mongo",
           "users",
           "session",
           "help",
@@ -64,6 +64,9 @@ public final class ScriptEngine implements AutoCloseable {
   private final HostFunctions host = new HostFunctions();
   private final ShellOutput output;
   private Supplier<String> passwords = Passwords::ask;
+  private List<String> commandLine = List.of();
+  private boolean interactive;
+  private int loadsByScripts;
   private Value tap;
   private JsReader reader;
 
@@ -79,6 +82,7 @@ public final class ScriptEngine implements AutoCloseable {
             .option("js.print", "false")
             .option("js.load", "false")
             .option("js.console", "false")
+            .option("js.graal-builtin", "false")
             .allowExperimentalOptions(true)
             .build();
   }
@@ -88,13 +92,19 @@ public final class ScriptEngine implements AutoCloseable {
     tap = eval("({})", "start");
     tap.putMember("host", host.asObject());
     // the types come first: converting values needs them
+    define("lazy");
     define("types");
     addCalls(eval(MAKERS, "makers"), client);
     FILES.forEach(this::define);
   }
 
   private void define(String name) {
-    eval(resource(name + ".js"), name + ".js").executeVoid(tap, context.getBindings(LANGUAGE));
+    definition(name).executeVoid(tap, context.getBindings(LANGUAGE));
+  }
+
+  /** The function that is the text of a resource. */
+  private Value definition(String name) {
+    return context.eval(source(resource(name + ".js"), name + ".js"));
   }
 
   private void addCalls(Value makers, ShellClient client) {
@@ -110,9 +120,36 @@ public final class ScriptEngine implements AutoCloseable {
     BulkCalls.addTo(host, crossing);
     SessionCalls.addTo(host, crossing);
     ReportCalls.addTo(host, crossing);
-    new CommandCalls(crossing, client, uri -> new ShellClient(TapClient.connect(uri))).addTo(host);
-    ConsoleCalls.addTo(host, reader, output, this::load);
+    new CommandCalls(crossing, client).addTo(host);
+    ConsoleCalls.addTo(host, reader, output, this::loadForScript);
     host.add("askPassword", arguments -> passwords.get());
+    host.add("isInteractive", arguments -> interactive);
+    long started = System.nanoTime();
+    host.add("uptimeMillis", arguments -> (System.nanoTime() - started) / 1e6);
+    host.add("source", arguments -> part(arguments[0].asString(), crossing));
+    host.add(
+        "compile",
+        arguments -> context.eval(source(arguments[0].asString(), arguments[1].asString())));
+  }
+
+  /** The definition of a part that is loaded on demand, like the host's functions for it. */
+  private Value part(String name, ScriptArguments crossing) {
+    switch (name) {
+      case "node/buffer" -> BufferCalls.addTo(host, crossing);
+      case "node/crypto" -> CryptoCalls.addTo(host, crossing);
+      case "node/fs" -> FileCalls.addTo(host, crossing);
+      case "node/process" -> SystemCalls.addTo(host, crossing, output, commandLine);
+      default -> {
+        // the others need only what every shell has
+      }
+    }
+    return definition(name);
+  }
+
+  /** Sets what {@code process.argv} and {@code isInteractive()} tell scripts. */
+  public void startedWith(List<String> words, boolean asDialogue) {
+    commandLine = List.copyOf(words);
+    interactive = asDialogue;
   }
 
   /** Sets how {@code passwordPrompt()} asks. */
@@ -150,7 +187,7 @@ public final class ScriptEngine implements AutoCloseable {
 
   /** Makes the variables of a script with {@code await} global, and returns its value. */
   private Value awaited(Value promise) {
-    Value outcome = Promises.settled(promise);
+    Value outcome = settled(promise);
     if (outcome.isNull()) {
       return outcome;
     }
@@ -164,6 +201,17 @@ public final class ScriptEngine implements AutoCloseable {
       }
     }
     return outcome.getMember("value");
+  }
+
+  /** The result of a promise; timers run until it has one. */
+  Value settled(Value promise) {
+    // no promise is settled while a script is running
+    return Promises.settled(
+        promise,
+        () ->
+            loadsByScripts == 0
+                && tap.hasMember("fireTimer")
+                && tap.invokeMember("fireTimer").asBoolean());
   }
 
   private AwaitingScript awaiting(String script) {
@@ -187,10 +235,42 @@ public final class ScriptEngine implements AutoCloseable {
     return Source.newBuilder(LANGUAGE, script, name).mimeType(MODULE).buildLiteral();
   }
 
-  /** Runs a file; its definitions remain. */
+  /** Runs a file, and waits if its last value is a promise; its definitions remain. */
   public void load(Path file) {
+    String script =
+        GlobalDeclarations.asVariables(read(file), text -> isValid(source(text, SHELL)));
+    Path whole = file.toAbsolutePath().normalize();
+    Value globals = context.getBindings(LANGUAGE);
+    Value outerFile = globals.getMember("__filename");
+    Value outerDirectory = globals.getMember("__dirname");
+    globals.putMember("__filename", whole.toString());
+    globals.putMember("__dirname", whole.getParent().toString());
     try {
-      eval(Files.readString(file), file.getFileName().toString());
+      Value last = eval(script, file.getFileName().toString());
+      if (kind(last).equals("promise")) {
+        settled(last);
+      }
+    } finally {
+      // those of the outermost file stay, for functions that it has defined
+      if (outerFile != null) {
+        globals.putMember("__filename", outerFile);
+        globals.putMember("__dirname", outerDirectory);
+      }
+    }
+  }
+
+  private void loadForScript(Path file) {
+    loadsByScripts++;
+    try {
+      load(file);
+    } finally {
+      loadsByScripts--;
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
     } catch (NoSuchFileException missing) {
       throw new IllegalArgumentException("There is no file " + file);
     } catch (IOException e) {
@@ -246,9 +326,9 @@ public final class ScriptEngine implements AutoCloseable {
     return reader.readForDisplay(value);
   }
 
-  /** The value as it would be stored in a document. */
-  public BsonValue forDocument(Value value) {
-    return reader.read(value);
+  /** The value for output as JSON. */
+  BsonValue forJson(Value value) {
+    return reader.readForJson(value);
   }
 
   /** The completions for the input; see {@code help.js}. */

@@ -19,7 +19,7 @@ import org.graalvm.polyglot.Value;
 /**
  * The error that ended a script, from the server, the client or the script itself.
  *
- * @param name class of the error, such as TapServerError or ReferenceError
+ * @param name class of the error, such as MongoServerError or ReferenceError
  * @param message the error message
  * @param code the server's error code, or the closest one
  * @param codeName name of the code
@@ -53,10 +53,10 @@ public record ScriptFailure(
 
   private static final Map<String, ScriptFailure> CLIENT_CODES =
       Map.of(
-          "TapNetworkError", ofClient(6, "HostUnreachable"),
-          "TapTimeoutError", ofClient(89, "NetworkTimeout"),
-          "TapClientError", ofClient(96, "OperationFailed"),
-          "TapInvalidArgumentError", ofClient(2, "BadValue"),
+          "MongoNetworkError", ofClient(6, "HostUnreachable"),
+          "MongoServerSelectionError", ofClient(89, "NetworkTimeout"),
+          "MongoDriverError", ofClient(96, "OperationFailed"),
+          "MongoInvalidArgumentError", ofClient(2, "BadValue"),
           "SyntaxError", ofClient(9, "FailedToParse"));
 
   /** The labels that tell how a transaction can be continued. */
@@ -128,7 +128,7 @@ public record ScriptFailure(
 
   /** An error before the script started, such as a missing file. */
   public static ScriptFailure ofInput(IllegalArgumentException refused) {
-    ScriptFailure known = CLIENT_CODES.get("TapInvalidArgumentError");
+    ScriptFailure known = CLIENT_CODES.get("MongoInvalidArgumentError");
     return new ScriptFailure(
         "Error", String.valueOf(refused.getMessage()), known.code, known.codeName, false);
   }

@@ -60,9 +60,8 @@ final class SessionCalls {
       BsonValue value = option.getValue();
       switch (name) {
         case "causalConsistency", "snapshot" -> OptionReader.truth(name, value);
-        case "readConcern" -> client = client.with(OptionReader.readConcern(options));
-        case "writeConcern" -> client = client.with(OptionReader.writeConcern(options));
-        case "readPreference" -> client = client.with(OptionReader.readPreference(value));
+        case "readConcern", "writeConcern", "readPreference" ->
+            client = client.with(new BsonDocument(name, value));
         case "retryWrites" -> requireRetries(value);
         case "defaultTransactionOptions" ->
             defaults = transactionOptions(OptionReader.document(name, value));

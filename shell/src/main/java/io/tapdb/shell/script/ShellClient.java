@@ -13,11 +13,13 @@ import io.tapdb.driver.TapWatch;
 import io.tapdb.driver.TapWriteConcern;
 import java.util.List;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.bson.BsonValue;
 import org.bson.codecs.BsonDocumentCodec;
 
 /**
- * A connection of the shell, with a read preference that scripts can change, and perhaps in a
- * session.
+ * A connection of the shell, with a read preference and concerns that scripts can change, and
+ * perhaps in a session.
  */
 public final class ShellClient implements AutoCloseable {
   private static final BsonDocumentCodec CODEC = new BsonDocumentCodec();
@@ -25,36 +27,73 @@ public final class ShellClient implements AutoCloseable {
   private final TapSession session;
   private TapClient client;
   private TapReadPreference preference;
+  private TapReadConcern readConcern;
+  private TapWriteConcern writeConcern;
 
   /** Wraps an open connection. */
   public ShellClient(TapClient client) {
-    this(client, client.uri().readPreference(), null);
-  }
-
-  private ShellClient(TapClient client, TapReadPreference preference, TapSession session) {
     this.client = client;
-    this.preference = preference;
+    this.session = null;
+    this.preference = client.uri().readPreference();
+    this.readConcern = client.uri().readConcern();
+    this.writeConcern = client.uri().writeConcern();
+  }
+
+  private ShellClient(ShellClient other, TapSession session) {
+    this.client = other.client;
     this.session = session;
+    this.preference = other.preference;
+    this.readConcern = other.readConcern;
+    this.writeConcern = other.writeConcern;
   }
 
-  /** The same connection with another read concern. */
-  ShellClient with(TapReadConcern concern) {
-    return new ShellClient(client.withReadConcern(concern), preference, session);
+  /** The same connection, with the read preference and the concerns that the options have. */
+  ShellClient with(BsonDocument options) {
+    ShellClient changed = new ShellClient(this, session);
+    changed.change(options);
+    return changed;
   }
 
-  /** The same connection with another write concern. */
-  ShellClient with(TapWriteConcern concern) {
-    return new ShellClient(client.withWriteConcern(concern), preference, session);
+  /** Takes the read preference and the concerns that the options have. */
+  void change(BsonDocument options) {
+    if (options.containsKey("readPreference")) {
+      preference = OptionReader.readPreference(options.get("readPreference"));
+    }
+    if (options.containsKey("readConcern")) {
+      readConcern = OptionReader.readConcern(options);
+    }
+    if (options.containsKey("writeConcern")) {
+      writeConcern = OptionReader.writeConcern(options);
+    }
   }
 
-  /** The same connection with another read preference. */
-  ShellClient with(TapReadPreference other) {
-    return new ShellClient(client, other, session);
+  /** The read preference, and the concerns that are not left to the server. */
+  BsonDocument settings() {
+    BsonDocument settings = new BsonDocument("readPreference", preference.toDocument());
+    if (readConcern != null) {
+      settings.put("readConcern", new BsonDocument("level", new BsonString(readConcern.level())));
+    }
+    if (!writeConcern.equals(TapWriteConcern.SERVER_DEFAULT)) {
+      settings.put("writeConcern", writeConcern.toDocument());
+    }
+    return settings;
+  }
+
+  /** The write concern that a command has to name, or null; that of a transaction has none. */
+  BsonValue commandConcern() {
+    return session != null && session.hasActiveTransaction()
+        ? null
+        : settings().get("writeConcern");
   }
 
   /** The same connection, whose commands run in a new session. */
   ShellClient startSession(TapSession.Kind kind, TapTransactionOptions defaults) {
-    return new ShellClient(client, preference, client.startSession(kind, defaults));
+    return new ShellClient(this, withConcerns().startSession(kind, defaults));
+  }
+
+  private TapClient withConcerns() {
+    TapClient writing = client.withWriteConcern(writeConcern);
+    return readConcern == null ? writing : writing.withReadConcern(readConcern);
   }
 
   /** The session of its commands, or null. */
@@ -88,21 +127,9 @@ public final class ShellClient implements AutoCloseable {
     return client.uri();
   }
 
-  String readPreference() {
-    return preference.mode();
-  }
-
-  void readPreference(String mode) {
-    preference = preferenceOf(mode);
-  }
-
-  static TapReadPreference preferenceOf(String mode) {
-    return TapReadPreference.of(mode);
-  }
-
-  /** A database with the current read preference. */
+  /** A database with the current read preference and concerns. */
   public TapDatabase database(String name) {
-    return client.database(name).withReadPreference(preference).withSession(session);
+    return withConcerns().database(name).withReadPreference(preference).withSession(session);
   }
 
   TapCollection<BsonDocument> collection(String database, String name) {

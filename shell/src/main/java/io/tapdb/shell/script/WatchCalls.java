@@ -39,19 +39,10 @@ final class WatchCalls {
     BsonDocument options = crossing.options(arguments[4]);
     List<BsonDocument> pipeline =
         OptionReader.documents("The pipeline", crossing.value(arguments[3]));
-    TapWatch<?> watch = watch(client(arguments[0], options), arguments[1], arguments[2], pipeline);
+    ShellClient client = ScriptArguments.client(arguments[0]).with(options);
+    TapWatch<?> watch = watch(client, arguments[1], arguments[2], pipeline);
     options.forEach((name, value) -> set(watch, name, value));
     return new OpenStream(watch.open());
-  }
-
-  private static ShellClient client(Value argument, BsonDocument options) {
-    ShellClient client = ScriptArguments.client(argument);
-    if (options.containsKey("readConcern")) {
-      client = client.with(OptionReader.readConcern(options));
-    }
-    return options.containsKey("readPreference")
-        ? client.with(OptionReader.readPreference(options.get("readPreference")))
-        : client;
   }
 
   private static TapWatch<?> watch(

@@ -39,7 +39,7 @@ final class WriteCalls {
   }
 
   private Object insertOne(Value[] arguments) {
-    BsonDocument document = crossing.document(arguments[FIRST], "What is inserted");
+    BsonDocument document = inserted(crossing.document(arguments[FIRST], "What is inserted"));
     BsonDocument options = crossing.options(arguments[SECOND]);
     return crossing.toScript(
         WriteReports.ofInsertOne(
@@ -49,12 +49,22 @@ final class WriteCalls {
 
   private Object insertMany(Value[] arguments) {
     List<BsonDocument> documents =
-        OptionReader.documents("What is inserted", crossing.value(arguments[FIRST]));
+        OptionReader.documents("What is inserted", crossing.value(arguments[FIRST])).stream()
+            .map(WriteCalls::inserted)
+            .toList();
     BsonDocument options = crossing.options(arguments[SECOND]);
     return crossing.toScript(
         WriteReports.ofInsertMany(
             ScriptArguments.collection(arguments, options)
                 .insertMany(documents, OptionReader.read(options))));
+  }
+
+  /** As in mongosh, an {@code _id} that is null or undefined is replaced by a new one. */
+  static BsonDocument inserted(BsonDocument document) {
+    if (document.isNull("_id")) {
+      document.remove("_id");
+    }
+    return document;
   }
 
   private BsonDocument filter(Value[] arguments) {

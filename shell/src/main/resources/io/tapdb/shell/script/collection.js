@@ -3,7 +3,7 @@
 (function (tap) {
   'use strict';
   const { host } = tap;
-  const { FindCursor, AggregationCursor } = tap.cursors;
+  const { FindCursor } = tap.cursors;
 
   const changes = (update) =>
     Array.isArray(update) || Object.keys(update).some((name) => name.startsWith('$'));
@@ -49,25 +49,26 @@
     _run(command, ...fields) {
       return this._database.runCommand(Object.assign({ [command]: this._name }, ...fields));
     }
+    _change(command, ...fields) {
+      return this._database._change(Object.assign({ [command]: this._name }, ...fields));
+    }
+    _writeOne(operation, ...rest) {
+      return tap.writingOne(() => this._host(operation, ...rest));
+    }
     runCommand(command, fields = {}) {
       return typeof command === 'string' ? this._run(command, fields) : this._database.runCommand(command);
     }
 
     find(filter = {}, projection, options = {}) {
-      return new FindCursor(this, filter, tap.given({ projection, ...options }));
+      const query = filter instanceof tap.types.ObjectId ? { _id: filter } : filter;
+      return new FindCursor(this, query, { ...options, projection: projection ?? options?.projection });
     }
     findOne(filter = {}, projection, options = {}) {
       const all = this.find(filter, projection, options).limit(1);
       return all._with('singleBatch', true).next();
     }
     aggregate(...all) {
-      const asList = Array.isArray(all[0]);
-      const [pipeline, options = {}] = asList ? all : [all];
-      const { explain, ...others } = options;
-      if (explain) {
-        return this.explain(explain === true ? 'queryPlanner' : explain).aggregate(pipeline, others);
-      }
-      return new AggregationCursor(this._database, this._name, pipeline, others);
+      return tap.aggregate(this._database, this._name, all);
     }
     watch(pipeline, options) {
       const { ChangeStreamCursor } = tap.cursors;
@@ -83,33 +84,29 @@
       return this._host('estimatedDocumentCount', options);
     }
     count(filter = {}, options = {}) {
-      return this._run('count', { query: filter }, options).n;
+      return this._run('count', { query: filter }, tap.given(options)).n;
     }
     distinct(field, filter = {}, options = {}) {
       return this._host('distinct', field, filter, options);
     }
 
     insertOne(document, options = {}) {
-      const result = this._host('insertOne', document, options);
-      tap.giveId(document, result.insertedId);
-      return result;
+      return this._writeOne('insertOne', document, options);
     }
     insertMany(documents, options = {}) {
-      const result = this._host('insertMany', documents, options);
-      documents.forEach((document, index) => tap.giveId(document, result.insertedIds[index]));
-      return result;
+      return tap.writingMany((index) => documents[index], () => this._host('insertMany', documents, options));
     }
     insert(documents, options = {}) {
       return this.insertMany(Array.isArray(documents) ? documents : [documents], options);
     }
     updateOne(filter, update, options = {}) {
-      return this._host('updateOne', filter, update, options);
+      return this._writeOne('updateOne', filter, update, options);
     }
     updateMany(filter, update, options = {}) {
-      return this._host('updateMany', filter, update, options);
+      return this._writeOne('updateMany', filter, update, options);
     }
     replaceOne(filter, replacement, options = {}) {
-      return this._host('replaceOne', filter, replacement, options);
+      return this._writeOne('replaceOne', filter, replacement, options);
     }
     update(filter, update, options = {}, asMulti = false) {
       const { multi, ...others } = oldOptions(options, asMulti);
@@ -119,47 +116,62 @@
       return multi ? this.updateMany(filter, update, others) : this.updateOne(filter, update, others);
     }
     deleteOne(filter, options = {}) {
-      return this._host('deleteOne', filter, options);
+      return this._writeOne('deleteOne', filter, options);
     }
     deleteMany(filter, options = {}) {
-      return this._host('deleteMany', filter, options);
+      return this._writeOne('deleteMany', filter, options);
     }
     remove(filter, options = {}) {
       const { justOne, ...others } = typeof options === 'object' ? options : { justOne: options === true };
       return justOne ? this.deleteOne(filter, others) : this.deleteMany(filter, others);
     }
     bulkWrite(operations, options = {}) {
-      return this._host('bulkWrite', operations, options);
+      const inserted = (index) => operations[index].insertOne?.document;
+      const result = tap.writingMany((index) => inserted(index) ?? operations[index], () => this._host('bulkWrite', operations, options));
+      Object.entries(result.insertedIds).forEach(([index, id]) => giveId(inserted(index), id));
+      return result;
+    }
+    initializeOrderedBulkOp(options = {}) {
+      return new (tap.part('bulk'))(this, { ...options, ordered: true });
+    }
+    initializeUnorderedBulkOp(options = {}) {
+      return new (tap.part('bulk'))(this, { ...options, ordered: false });
     }
     findOneAndUpdate(filter, update, options = {}) {
-      return this._host('findOneAndUpdate', filter, update, options);
+      return this._writeOne('findOneAndUpdate', filter, update, options);
     }
     findOneAndReplace(filter, replacement, options = {}) {
-      return this._host('findOneAndReplace', filter, replacement, options);
+      return this._writeOne('findOneAndReplace', filter, replacement, options);
     }
     findOneAndDelete(filter, options = {}) {
-      return this._host('findOneAndDelete', filter, options);
+      return this._writeOne('findOneAndDelete', filter, options);
     }
     findAndModify(options) {
-      return this._run('findAndModify', options).value ?? null;
+      return this._change('findAndModify', options).value ?? null;
     }
 
-    createIndex(keys, options = {}) {
-      return this.createIndexes([keys], options)[0];
+    createIndex(keys, options, quorum) {
+      return this.createIndexes([keys], options, quorum)[0];
     }
-    createIndexes(keys, options = {}) {
-      const { commitQuorum, writeConcern, comment, maxTimeMS, ...ofIndex } = options;
+    createIndexes(keys, options = {}, quorum = undefined) {
+      const { commitQuorum = quorum, writeConcern, comment, maxTimeMS, ...ofIndex } = tap.given(options);
       const indexes = keys.map((key) => ({ key, name: ofIndex.name ?? tap.indexName(key), ...ofIndex }));
-      this._run('createIndexes', { indexes }, tap.given({ commitQuorum, writeConcern, comment, maxTimeMS }));
+      this._change('createIndexes', { indexes, commitQuorum, writeConcern, comment, maxTimeMS });
       return indexes.map((index) => index.name);
     }
-    ensureIndex(keys, options = {}) {
-      return this.createIndex(keys, options);
+    ensureIndex(keys, options, quorum) {
+      return this.createIndexes([keys], options, quorum);
+    }
+    reIndex() {
+      return this._run('reIndex');
     }
     getIndexes() {
       return this._database._drain({ listIndexes: this._name, cursor: {} });
     }
     getIndices() {
+      return this.getIndexes();
+    }
+    getIndexSpecs() {
       return this.getIndexes();
     }
     getIndexKeys() {
@@ -169,10 +181,10 @@
       if (index === '*') {
         throw new Error("dropIndex drops one index; dropIndexes() drops all but that on _id");
       }
-      return this._run('dropIndexes', { index });
+      return this._change('dropIndexes', { index });
     }
     dropIndexes(index = '*') {
-      return this._run('dropIndexes', { index });
+      return this._change('dropIndexes', { index });
     }
     hideIndex(index) {
       return this._hide(index, true);
@@ -182,12 +194,12 @@
     }
     _hide(index, hidden) {
       const which = typeof index === 'string' ? { name: index } : { keyPattern: index };
-      return this._run('collMod', { index: { ...which, hidden } });
+      return this._change('collMod', { index: { ...which, hidden } });
     }
 
     drop(options = {}) {
       try {
-        this._run('drop', options);
+        this._change('drop', options);
         return true;
       } catch (error) {
         if (error.code === tap.NAMESPACE_NOT_FOUND) {
@@ -198,7 +210,7 @@
     }
     renameCollection(to, dropTarget = false) {
       const database = this._database.getName();
-      return this._database.adminCommand({
+      return this._database.getSiblingDB('admin')._change({
         renameCollection: this.getFullName(), to: `${database}.${to}`, dropTarget,
       });
     }
@@ -209,10 +221,11 @@
       return this.exists()?.options?.capped === true;
     }
     convertToCapped(size) {
-      return this._run('convertToCapped', { size });
+      return this._change('convertToCapped', { size });
     }
     stats(options = {}) {
-      return this._run('collStats', typeof options === 'number' ? { scale: options } : options);
+      const { indexDetails, indexDetailsKey, indexDetailsName, ...fields } = typeof options === 'number' ? { scale: options } : options;
+      return this._run('collStats', fields);
     }
     dataSize() {
       return this.stats().size;
@@ -233,6 +246,13 @@
     validate(options = {}) {
       return this._run('validate', typeof options === 'boolean' ? { full: options } : options);
     }
+    getPlanCache() {
+      return {
+        list: (pipeline = []) => this.aggregate([{ $planCacheStats: {} }, ...pipeline]).toArray(),
+        clear: () => this._run('planCacheClear'),
+        clearPlansByQuery: (query, projection, sort) => this._run('planCacheClear', tap.given({ query, projection, sort })),
+      };
+    }
     explain(verbosity = 'queryPlanner') {
       return new tap.Explainable(this, verbosity);
     }
@@ -241,9 +261,9 @@
     }
   }
 
-  /** Sets the generated `_id` on an inserted document. */
-  tap.giveId = (document, id) => {
-    if (document._id === undefined && id !== undefined && Object.isExtensible(document)) {
+  /** Sets the generated `_id` on a document; mongosh does that in bulk writes only. */
+  const giveId = (document, id) => {
+    if (Object.isExtensible(document) && (document._id ?? null) === null) {
       document._id = id;
     }
   };
@@ -267,9 +287,12 @@
     return tap.noFunction(owner, name.slice(dot + 1), tap.namesOf(dot < 0 ? 'database' : 'collection'));
   };
 
+  /** `await` takes a database or collection for a promise if its property `then` can be called. */
+  const wrapped = (collection) => (/(^|\.)then$/.test(collection._name) ? collection : callable(collection));
+
   /** A collection whose unknown properties are collections with a dotted name: `db.a.b` is `a.b`. */
   tap.collection = (database, name) =>
-    new Proxy(callable(new Collection(database, name)), {
+    new Proxy(wrapped(new Collection(database, name)), {
       get(target, property, self) {
         return typeof property === 'symbol' || property in target
           ? Reflect.get(target, property, self)

@@ -1,48 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Connections and databases, with the methods of `db`.
-(function (tap, global) {
+// Databases, with the methods of `db`.
+(function (tap) {
   'use strict';
   const { host } = tap;
-
-  /** A connection to a server or a set. */
-  class Mongo {
-    constructor(uri) {
-      Object.defineProperty(this, '_client', { value: uri === undefined ? host.mainClient() : host.connect(String(uri)) });
-    }
-    get _kind() {
-      return 'shown';
-    }
-    _shown() {
-      return this.getURI();
-    }
-    getURI() {
-      return host.uri(this._client);
-    }
-    getDB(name) {
-      return tap.database(this, name);
-    }
-    getDBs() {
-      return this.getDB('admin').runCommand({ listDatabases: 1 });
-    }
-    getDBNames() {
-      return this.getDBs().databases.map((database) => database.name);
-    }
-    watch(pipeline, options) {
-      return new tap.cursors.ChangeStreamCursor(this._client, null, null, pipeline, options);
-    }
-    startSession(options = {}) {
-      return new tap.Session(this, options);
-    }
-    getReadPrefMode() {
-      return host.readPreference(this._client);
-    }
-    setReadPref(mode) {
-      host.setReadPreference(this._client, String(mode));
-    }
-    close() {
-      host.disconnect(this._client);
-    }
-  }
 
   class Database {
     constructor(connection, name, session) {
@@ -82,7 +42,13 @@
     }
     runCommand(command, fields = {}) {
       const whole = typeof command === 'string' ? { [command]: 1, ...fields } : command;
-      return host.runCommand(this._client(), this._databaseName, whole);
+      const options = typeof command === 'string' ? {} : tap.given({ readPreference: fields?.readPreference });
+      return host.runCommand(this._client(), this._databaseName, whole, options);
+    }
+    /** Runs a command that writes, with the write concern of the connection unless it has its own. */
+    _change(command) {
+      const { writeConcern = host.commandConcern(this._client()) ?? undefined } = command;
+      return this.runCommand(tap.given({ ...command, writeConcern }));
     }
     adminCommand(command, fields = {}) {
       return this.getSiblingDB('admin').runCommand(command, fields);
@@ -103,22 +69,24 @@
     }
 
     createCollection(name, options = {}) {
-      return this.runCommand({ create: name, ...options });
+      return { ok: this._change({ create: name, ...options }).ok };
     }
     createView(name, source, pipeline, options = {}) {
-      return this.runCommand({ create: name, viewOn: source, pipeline, ...options });
+      return this.createCollection(name, { viewOn: source, pipeline, ...options });
     }
     dropDatabase(options = {}) {
-      return this.runCommand({ dropDatabase: 1, ...options });
+      const fields = options?.w === undefined ? options : { writeConcern: options };
+      return { ok: this._change({ dropDatabase: 1, ...fields }).ok, dropped: this._databaseName };
     }
-    getCollectionInfos(filter = {}, options = {}) {
+    getCollectionInfos(filter = {}, nameOnly = {}, authorizedCollections = false) {
+      const options = typeof nameOnly === 'boolean' ? { nameOnly, authorizedCollections } : nameOnly;
       return this._drain({ listCollections: 1, filter, cursor: {}, ...options });
     }
     getCollectionNames() {
       return this.getCollectionInfos({}, { nameOnly: true, authorizedCollections: true }).map((info) => info.name).sort();
     }
-    aggregate(pipeline = [], options = {}) {
-      return new tap.cursors.AggregationCursor(this, null, pipeline, options);
+    aggregate(...all) {
+      return tap.aggregate(this, null, all);
     }
     watch(pipeline, options) {
       return new tap.cursors.ChangeStreamCursor(this._client(), this._databaseName, null, pipeline, options);
@@ -129,8 +97,8 @@
     printCollectionStats() {
       const stored = { type: { $ne: 'view' }, name: { $not: /^system\.buckets\./ } };
       for (const { name } of this.getCollectionInfos(stored, { nameOnly: true })) {
-        globalThis.print(host.printable(name));
-        globalThis.printjson(this.getCollection(name).stats());
+        tap.print(host.printable(name));
+        tap.print(this.getCollection(name).stats());
       }
     }
 
@@ -146,6 +114,9 @@
     serverBuildInfo() {
       return this.adminCommand({ buildInfo: 1 });
     }
+    serverBits() {
+      return this.serverBuildInfo().bits;
+    }
     serverStatus(options = {}) {
       return this.adminCommand({ serverStatus: 1, ...options });
     }
@@ -157,6 +128,15 @@
     }
     listCommands() {
       return this.adminCommand({ listCommands: 1 }).commands;
+    }
+    commandHelp(name) {
+      return this.listCommands()[name]?.help;
+    }
+    rotateCertificates(message) {
+      return this.adminCommand(tap.given({ rotateCertificates: 1, message }));
+    }
+    setSecondaryOk() {
+      this._connection.setSecondaryOk();
     }
     currentOp(options = {}) {
       return this.adminCommand({ currentOp: 1, ...(options === true ? { $all: true } : options) });
@@ -202,9 +182,4 @@
       },
     });
   tap.Database = Database;
-  global.Mongo = new Proxy(Mongo, { apply: (target, self, args) => new target(...args) });
-  global.connect = (uri) => {
-    const connection = new Mongo(uri);
-    return connection.getDB(host.databaseOfUri(connection._client));
-  };
 })

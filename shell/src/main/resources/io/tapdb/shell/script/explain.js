@@ -35,6 +35,15 @@
     _shown() {
       return `Explainable(${this._collection.getFullName()})`;
     }
+    getCollection() {
+      return this._collection;
+    }
+    getVerbosity() {
+      return this._verbosity;
+    }
+    setVerbosity(verbosity) {
+      this._verbosity = tap.verbosity(verbosity);
+    }
     _explain(command, ...fields) {
       const name = this._collection.getName();
       return this._collection.getDB()._explain(Object.assign({ [command]: name }, ...fields), this._verbosity);
@@ -47,7 +56,7 @@
     }
     aggregate(...all) {
       const [pipeline, options = {}] = Array.isArray(all[0]) ? all : [all];
-      return this._explain('aggregate', { pipeline, cursor: {} }, options);
+      return this._collection.aggregate(pipeline, { ...options, explain: this._verbosity });
     }
     count(query = {}, options = {}) {
       return this._explain('count', { query }, options);
@@ -78,9 +87,20 @@
     findAndModify(options) {
       return this._explain('findAndModify', options);
     }
+    findOneAndUpdate(query, update, options = {}) {
+      const { projection, returnDocument, returnNewDocument = returnDocument === 'after', ...others } = options;
+      return this.findAndModify(tap.given({ query, update, fields: projection, new: returnNewDocument, ...others }));
+    }
+    findOneAndReplace(query, replacement, options) {
+      return this.findOneAndUpdate(query, replacement, options);
+    }
+    findOneAndDelete(query, options = {}) {
+      return this.findOneAndUpdate(query, undefined, { ...options, remove: true });
+    }
   }
 
   tap.verbosity = (verbosity) =>
     verbosity === true ? 'allPlansExecution' : verbosity === false || verbosity === undefined ? 'queryPlanner' : verbosity;
   tap.Explainable = Explainable;
+  tap.refusing(Explainable.prototype, 'explain()', 'mapReduce', 'there is no map-reduce; use aggregate');
 })

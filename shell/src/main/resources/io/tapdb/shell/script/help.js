@@ -13,7 +13,7 @@
         ['db.help(), db.COLL.help(), rs.help()', 'help for databases, collections, the replica set'],
         ['db.getMongo().startSession()', 'a session for transactions; see its help()'],
         ['scheduleJob(NAME, TEXT, COMMAND, "22:30")', 'a daily clone; also runJob, getRecentJobs, getScheduledJobs, deleteScheduledJob'],
-        ['load("FILE.js")', 'run a file'],
+        ['load("FILE.js"), require(NAME)', 'run a file; get a module such as fs'],
         ['print(VALUE), sleep(MS)', 'print, wait'],
         ['config.set("displayBatchSize", N)', 'number of documents per page'],
         ['cls', 'clear the screen'],
@@ -141,6 +141,7 @@
     type === null || type === Object.prototype ? []
       : [...Object.getOwnPropertyNames(type).filter((name) => !name.startsWith('_') && name !== 'constructor'),
         ...methods(Object.getPrototypeOf(type))];
+  tap.methodsOf = methods;
   tap.namesOf = (what) => {
     switch (what) {
       case 'database':

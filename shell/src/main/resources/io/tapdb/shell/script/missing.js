@@ -9,9 +9,13 @@
       'startSession', 'withTransaction', 'startTransaction', 'commitTransaction', 'abortTransaction'],
     'there is no sharding': [
       'printShardingStatus', 'getShardDistribution', 'getShardVersion', 'getShardLocation', 'analyzeShardKey',
-      'configureQueryAnalyzer', 'checkMetadataConsistency'],
+      'configureQueryAnalyzer', 'checkMetadataConsistency', 'convertShardKeyToHashed'],
     'there is no map-reduce; use aggregate': ['mapReduce'],
-    'use bulkWrite': ['initializeOrderedBulkOp', 'initializeUnorderedBulkOp'],
+    'a collection has it': ['bulkWrite'],
+    'MongoDB has removed it too': [
+      'cloneDatabase', 'cloneCollection', 'copyDatabase', 'getLastError', 'getLastErrorObj', 'maxScan', 'setSlaveOk',
+      'setCausalConsistency', 'isCausalConsistency'],
+    "TapDB's shell lacks it": ['sql', 'addOption', 'objsLeftInBatch'],
     'there are no search indexes': [
       'getSearchIndexes', 'createSearchIndex', 'createSearchIndexes', 'updateSearchIndex', 'dropSearchIndex'],
     'there is no encryption': [
@@ -63,15 +67,28 @@
   };
 
   /** Makes calls of misspelt functions fail with a hint, for an object or for all of a type. */
-  tap.withHints = (object, owner, names) => {
+  tap.withHints = (object, owner) => {
     const last = new Proxy({}, {
       get: (target, name, self) =>
-        typeof name === 'symbol' || name in target || hint(name, names()) === null
+        typeof name === 'symbol' || name in target || name.startsWith('_') || hint(name, tap.methodsOf(self)) === null
           ? Reflect.get(target, name, self)
-          : () => tap.noFunction(owner, name, names()),
+          : () => tap.noFunction(owner, name, tap.methodsOf(self)),
     });
     Object.setPrototypeOf(object, last);
   };
+
+  /** Gives an object functions that only say that they are missing. */
+  tap.refusing = (object, owner, names, reason = "TapDB's shell lacks it") => {
+    for (const name of names.split(' ')) {
+      const value = () => {
+        throw new TypeError(`${owner === null ? '' : `${owner}.`}${name} is not a function: ${reason}`);
+      };
+      Object.defineProperty(object, name, { value, writable: true, configurable: true });
+    }
+    return object;
+  };
+  tap.refusing(globalThis, null, 'fetch', 'scripts reach the network only through connect() and Mongo()');
+  tap.refusing(globalThis, null, 'convertShardKeyToHashed', absent.get('convertShardKeyToHashed'));
 
   const nothing = Object.create(null);
   global.sh = new Proxy(nothing, {

@@ -24,7 +24,7 @@
         if (!passing || Date.now() > end) {
           throw refused;
         }
-        globalThis.sleep(200);
+        tap.host.sleep(200);
       }
     }
   };
@@ -59,9 +59,9 @@
       ...next,
       members: next.members.map((one, i) => (i === index ? { ...one, votes: 1, priority: number } : one)),
     });
-    globalThis.print(`Running first reconfig to give member at index ${index} { votes: 1, priority: 0 }`);
+    tap.print(`Running first reconfig to give member at index ${index} { votes: 1, priority: 0 }`);
     whenCommitted(() => reconfig(withPriority(0), options));
-    globalThis.print(`Running second reconfig to give member at index ${index} { priority: ${priority} }`);
+    tap.print(`Running second reconfig to give member at index ${index} { priority: ${priority} }`);
     return whenCommitted(() => reconfig(withPriority(priority), options));
   };
 
@@ -168,7 +168,7 @@
     printSlaveReplicationInfo: () => printSecondaryReplicationInfo(global.db),
     help: () => tap.helpOf('rs'),
   };
-  tap.withHints(global.rs, 'rs', () => Object.keys(global.rs));
+  tap.withHints(global.rs, 'rs');
 
   Object.assign(tap.Database.prototype, {
     getReplicationInfo() {
@@ -178,6 +178,9 @@
       return printReplicationInfo(this);
     },
     printSecondaryReplicationInfo() {
+      return printSecondaryReplicationInfo(this);
+    },
+    printSlaveReplicationInfo() {
       return printSecondaryReplicationInfo(this);
     },
   });

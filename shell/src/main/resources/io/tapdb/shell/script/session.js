@@ -159,5 +159,5 @@
   }
 
   tap.Session = Session;
-  tap.withHints(Session.prototype, 'session', () => tap.namesOf('session'));
+  tap.withHints(Session.prototype, 'session');
 })

@@ -6,27 +6,42 @@
 
   /** Tables and reports print as they do at the prompt. */
   const printable = (value) => (value !== null && typeof value === 'object' && Object.hasOwn(value, '_shown') ? value._shown() : value);
-  global.print = (...all) => void host.print(all.map(printable));
-  global.printjson = (value) => void host.print([value]);
-  global.console = { log: global.print, info: global.print, warn: global.print, error: global.print, debug: global.print };
+  tap.print = (...all) => void host.print(all.map(printable));
+  global.print = tap.print;
+  global.printjson = (...all) => void host.print(all);
   global.tojson = (value, indent, noLineBreaks) => host.pretty(value, noLineBreaks === true);
   global.tojsononeline = (value) => host.pretty(value, true);
-  global.sleep = (millis) => void host.sleep(Number(millis));
-  global.load = (file) => host.load(String(file));
+  global.sleep = (millis) => void (tap.sleep ?? host.sleep)(Number(millis));
+  /** Java cannot change its working directory, so process.chdir sets `tap.directory`. */
+  tap.located = (file) => (tap.directory === undefined || file.startsWith('/') ? file : `${tap.directory}/${file}`);
+  global.load = (file) => host.load(tap.located(String(file)));
+  global.isInteractive = () => host.isInteractive();
+  global.disableTelemetry = () => 'The shell sends no telemetry.';
+  global.enableTelemetry = global.disableTelemetry;
   global.quit = (code = 0) => void host.quit(Number(code));
   global.exit = global.quit;
   global.cls = () => void host.clearScreen();
   global.version = () => host.version();
   global.help = () => tap.helpOf('shell');
 
-  const settings = { displayBatchSize: 20 };
+  /** Only the first has an effect; scripts for mongosh set the others for its display and its log. */
+  const defaults = {
+    displayBatchSize: 20, enableTelemetry: false, inspectDepth: 6, inspectCompact: 3, historyLength: 1000,
+    showStackTraces: false, redactHistory: 'remove', disableLogging: false,
+  };
+  const settings = { ...defaults };
   global.config = {
     get: (name) => settings[name],
     set(name, value) {
-      if (!(name in settings)) {
+      if (!Object.hasOwn(settings, name)) {
         throw new Error(`There is no setting '${name}', but ${Object.keys(settings).join(', ')}`);
       }
       settings[name] = value;
+      return `Setting "${name}" has been changed`;
+    },
+    reset(name) {
+      this.set(name, defaults[name]);
+      return `Setting "${name}" has been reset to its default value`;
     },
   };
   global.DBQuery = {

@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-// The BSON types without a JavaScript equivalent, under the names that mongosh uses.
+// The BSON types without a JavaScript equivalent, under the names that mongosh uses. Numbers and binary data have files
+// of their own.
 (function (tap, global) {
   'use strict';
   const { host } = tap;
 
   /** Makes a class callable without `new`. */
-  const callable = (type) => new Proxy(type, { apply: (target, self, args) => new target(...args) });
+  tap.callable = (type) => new Proxy(type, { apply: (target, self, args) => new target(...args) });
 
-  /** An immutable value, completely described by its text and, for some types, a tag. */
+  /** Gives a class its name in mongosh, and its kind for the host (JsReader). */
+  tap.describe = (type, kind) => Object.defineProperties(type.prototype, { _bsontype: { value: type.name }, _kind: { value: kind } });
+
+  /** Makes a function that creates values of a class stand for the class too, as with `instanceof`. */
+  tap.standingFor = (type, create) => Object.setPrototypeOf(Object.assign(create, { prototype: type.prototype }), type);
+
+  /** A value that is completely described by its text and, for some types, a tag. */
   class Scalar {
     constructor(text, tag) {
-      Object.defineProperties(this, { _text: { value: text }, _tag: { value: tag } });
+      Object.defineProperties(this, { _text: { value: text, writable: true }, _tag: { value: tag } });
     }
     toString() {
       return this._text;
@@ -26,6 +33,10 @@
     }
   }
 
+  const isHex = (id) => typeof id === 'string' && /^[0-9a-fA-F]{24}$/.test(id);
+  const hexOfTime = (seconds) => (Math.floor(seconds) >>> 0).toString(16).padStart(8, '0');
+  const bytes = (...all) => tap.part('node/buffer').Buffer.from(...all);
+
   class ObjectId extends Scalar {
     constructor(id) {
       super(ObjectId._hex(id));
@@ -35,25 +46,41 @@
         return host.newObjectId();
       }
       if (typeof id === 'number') {
-        return (Math.floor(id) >>> 0).toString(16).padStart(8, '0') + host.newObjectId().slice(8);
+        return hexOfTime(id) + host.newObjectId().slice(8);
       }
-      const hex = String(id).toLowerCase();
-      if (!/^[0-9a-f]{24}$/.test(hex)) {
-        throw new TypeError(`'${id}' is no ObjectId: it has 24 hexadecimal digits`);
+      const hex = id instanceof Uint8Array ? bytes(id).toString('hex') : String(id);
+      if (!isHex(hex)) {
+        throw new TypeError(`'${hex}' is no ObjectId: it has 24 hexadecimal digits`);
       }
-      return hex;
+      return hex.toLowerCase();
     }
     static createFromHexString(hex) {
       return new ObjectId(String(hex));
     }
+    static createFromBase64(base64) {
+      return new ObjectId(bytes(base64, 'base64'));
+    }
     static createFromTime(seconds) {
-      return new ObjectId((Math.floor(seconds) >>> 0).toString(16).padStart(8, '0') + '0'.repeat(16));
+      return new ObjectId(hexOfTime(seconds) + '0'.repeat(16));
+    }
+    static generate(seconds) {
+      return new ObjectId(seconds).id;
     }
     static isValid(id) {
-      return /^[0-9a-fA-F]{24}$/.test(String(id));
+      return isHex(id) || id instanceof ObjectId || (id instanceof Uint8Array && id.length === 12);
     }
     get str() {
       return this._text;
+    }
+    get id() {
+      return bytes(this._text, 'hex');
+    }
+    equals(other) {
+      const hex = typeof other?.toHexString === 'function' ? other.toHexString() : other;
+      return typeof hex === 'string' && hex.toLowerCase() === this._text;
+    }
+    toString(encoding) {
+      return encoding === 'base64' ? this.id.toString(encoding) : this._text;
     }
     toHexString() {
       return this._text;
@@ -63,164 +90,6 @@
     }
     getTimestamp() {
       return new Date(parseInt(this._text.slice(0, 8), 16) * 1000);
-    }
-  }
-
-  class Long extends Scalar {
-    constructor(value = 0) {
-      super(Long._whole(value).toString());
-    }
-    static _whole(value) {
-      const whole = typeof value === 'number' ? BigInt(Math.trunc(value)) : BigInt(String(value));
-      if (BigInt.asIntN(64, whole) !== whole) {
-        throw new RangeError(`${value} does not fit into 64 bits`);
-      }
-      return whole;
-    }
-    static fromString(text) {
-      return new Long(text);
-    }
-    static fromNumber(number) {
-      return new Long(number);
-    }
-    toBigInt() {
-      return BigInt(this._text);
-    }
-    toNumber() {
-      return Number(this._text);
-    }
-    valueOf() {
-      return Number(this._text);
-    }
-    toJSON() {
-      return Number.isSafeInteger(Number(this._text)) ? Number(this._text) : this._text;
-    }
-    compare(other) {
-      const difference = this.toBigInt() - Long._whole(other);
-      return difference < 0n ? -1 : difference > 0n ? 1 : 0;
-    }
-    equals(other) {
-      return this.compare(other) === 0;
-    }
-    add(other) {
-      return new Long(BigInt.asIntN(64, this.toBigInt() + Long._whole(other)));
-    }
-    subtract(other) {
-      return new Long(BigInt.asIntN(64, this.toBigInt() - Long._whole(other)));
-    }
-    multiply(other) {
-      return new Long(BigInt.asIntN(64, this.toBigInt() * Long._whole(other)));
-    }
-    divide(other) {
-      return new Long(this.toBigInt() / Long._whole(other));
-    }
-  }
-
-  class Int32 extends Scalar {
-    constructor(value = 0) {
-      const number = Number(value);
-      if (Number.isNaN(number)) {
-        throw new TypeError(`'${value}' is no number`);
-      }
-      super(String(number | 0));
-    }
-    valueOf() {
-      return Number(this._text);
-    }
-    toJSON() {
-      return Number(this._text);
-    }
-  }
-
-  class Double extends Scalar {
-    constructor(value = 0) {
-      const number = Number(value);
-      super(Object.is(number, -0) ? '-0' : String(number));
-    }
-    valueOf() {
-      return Number(this._text);
-    }
-    toJSON() {
-      return Number(this._text);
-    }
-  }
-
-  class Decimal128 extends Scalar {
-    constructor(value = '0') {
-      super(host.decimal(String(value)));
-    }
-    static fromString(text) {
-      return new Decimal128(text);
-    }
-    toJSON() {
-      return { $numberDecimal: this._text };
-    }
-  }
-
-  class Timestamp extends Scalar {
-    constructor(t = 0, i = 0) {
-      const parts = t !== null && typeof t === 'object' && 't' in t ? t : { t, i };
-      super(String(Number(parts.t) >>> 0), String(Number(parts.i) >>> 0));
-    }
-    get t() {
-      return Number(this._text);
-    }
-    get i() {
-      return Number(this._tag);
-    }
-    getTime() {
-      return this.t;
-    }
-    getInc() {
-      return this.i;
-    }
-    toString() {
-      return `Timestamp({ t: ${this._text}, i: ${this._tag} })`;
-    }
-    toJSON() {
-      return { $timestamp: { t: this.t, i: this.i } };
-    }
-  }
-
-  class Binary extends Scalar {
-    constructor(base64 = '', subtype = 0) {
-      super(host.base64(String(base64)), Number(subtype));
-    }
-    static createFromBase64(base64, subtype = 0) {
-      return new Binary(base64, subtype);
-    }
-    static createFromHexString(hex, subtype = 0) {
-      return new Binary(host.hexToBase64(String(hex)), subtype);
-    }
-    get sub_type() {
-      return this._tag;
-    }
-    subtype() {
-      return this._tag;
-    }
-    base64() {
-      return this._text;
-    }
-    hex() {
-      return host.base64ToHex(this._text);
-    }
-    length() {
-      return this.hex().length / 2;
-    }
-    toUUID() {
-      return this;
-    }
-    toString(encoding) {
-      const hex = this.hex();
-      if (encoding === 'base64') {
-        return this._text;
-      }
-      return this._tag === 4 && hex.length === 32 && encoding !== 'hex'
-        ? hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')
-        : hex;
-    }
-    toJSON() {
-      return this._tag === 4 ? this.toString() : this._text;
     }
   }
 
@@ -235,18 +104,45 @@
     }
   }
   class Code extends Scalar {
-    constructor(code, scope) {
+    constructor(code = '', scope = null) {
       super(String(code), scope);
+    }
+    get code() {
+      return this._text;
+    }
+    get scope() {
+      return this._tag;
+    }
+    toJSON() {
+      return { code: this.code, scope: this.scope ?? undefined };
     }
   }
   class BSONRegExp extends Scalar {
     constructor(pattern, options = '') {
-      super(String(pattern), String(options));
+      if (!/^[ilmsux]*$/.test(options)) {
+        throw new TypeError(`'${options}' are no options of a regular expression`);
+      }
+      super(String(pattern), [...options].sort().join(''));
+    }
+    get pattern() {
+      return this._text;
+    }
+    get options() {
+      return this._tag;
+    }
+    toJSON() {
+      return { pattern: this.pattern, options: this.options };
     }
   }
   class BSONSymbol extends Scalar {
     constructor(text) {
       super(String(text));
+    }
+    get value() {
+      return this._text;
+    }
+    toJSON() {
+      return this._text;
     }
   }
   /** A value that is only passed through, such as a date outside JavaScript's range. */
@@ -256,49 +152,56 @@
     }
   }
 
-  function ISODate(text) {
-    if (text === undefined) {
-      return new Date();
+  /** A document that refers to another. Its own properties are the stored fields; mongosh's names lead to them. */
+  class DBRef {
+    constructor(collection, id, database, fields) {
+      Object.assign(this, { $ref: collection, $id: id }, database === undefined || database === null ? {} : { $db: database }, fields);
     }
-    let full = String(text).trim();
-    if (/^\d{8}$/.test(full)) {
-      full = full.replace(/^(\d{4})(\d{2})(\d{2})$/, '$1-$2-$3');
+    get fields() {
+      const { $ref, $id, $db, ...others } = this;
+      return others;
     }
-    if (/^\d{4}-\d{2}-\d{2}[T ]\d/.test(full) && !/(Z|[+-]\d{2}:?\d{2})$/i.test(full)) {
-      full += 'Z';
+  }
+  for (const [name, field] of Object.entries({ collection: '$ref', namespace: '$ref', oid: '$id', db: '$db' })) {
+    Object.defineProperty(DBRef.prototype, name, {
+      get() {
+        return this[field];
+      },
+      set(value) {
+        this[field] = value;
+      },
+    });
+  }
+  tap.asReference = (document) => Object.setPrototypeOf(document, DBRef.prototype);
+
+  const isoDate = /^(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d)(?::?(\d\d)(?::?(\d\d(?:\.\d+)?))?)?(?:Z|([+-]\d\d):?(\d\d)?)?)?$/i;
+  function ISODate(given = new Date()) {
+    let moment = given;
+    if (typeof given !== 'number' && !(given instanceof Date)) {
+      const text = String(given).trim();
+      const [whole, year, month, day, hours = '00', minutes = '00', seconds = '00', zone = '+00', zoneMinutes = '00'] = isoDate.exec(text) ?? [];
+      moment = whole === undefined ? text : `${year}-${month}-${day}T${hours}:${minutes}:${seconds}${zone}:${zoneMinutes}`;
     }
-    const date = new Date(full.replace(' ', 'T').replace(/([+-]\d{2})(\d{2})$/, '$1:$2'));
+    const date = new Date(moment);
     if (Number.isNaN(date.getTime())) {
-      throw new TypeError(`'${text}' is no date`);
+      throw new TypeError(`'${given}' is no date`);
     }
     return date;
   }
 
-  function UUID(text) {
-    const hex = (text === undefined ? host.newUuid() : String(text)).replace(/-/g, '');
-    if (!/^[0-9a-fA-F]{32}$/.test(hex)) {
-      throw new TypeError(`'${text}' is no UUID`);
-    }
-    return Binary.createFromHexString(hex, 4);
-  }
-
-  /** The kinds of values by prototype, as the host (JsReader) names them. */
-  const kinds = new Map([
-    [ObjectId, 'objectId'], [Long, 'long'], [Int32, 'int'], [Double, 'double'], [Decimal128, 'decimal'],
-    [Timestamp, 'timestamp'], [Binary, 'binary'], [MinKey, 'minKey'], [MaxKey, 'maxKey'], [Code, 'code'],
-    [BSONRegExp, 'bsonRegExp'], [BSONSymbol, 'symbol'], [Opaque, 'opaque'], [RegExp, 'regExp'], [Error, 'error'],
-    [Map, 'map'], [Date, 'date'], [Promise, 'promise'], [Uint8Array, 'bytes'],
-  ].map(([type, kind]) => [type.prototype, kind]));
-
+  const builtIn = [[Date, 'date'], [RegExp, 'regExp'], [Uint8Array, 'bytes'], [Map, 'map'], [Set, 'set'], [Error, 'error'], [Promise, 'promise']];
+  const ofDocument = (value) => (typeof value.toBSON === 'function' ? 'custom' : 'object');
+  /** The kind of an object, as the host (JsReader) names it. */
   tap.kindOf = (value) => {
     const prototype = Object.getPrototypeOf(value);
-    const kind = kinds.get(prototype);
-    return kind ?? (prototype === Object.prototype ? 'object' : value instanceof Error ? 'error' : (value._kind ?? 'object'));
+    if (prototype === Object.prototype || prototype === Array.prototype) {
+      return ofDocument(value);
+    }
+    return value._kind ?? builtIn.find(([type]) => value instanceof type)?.[1] ?? ofDocument(value);
   };
   // Databases and collections are proxies, whose inherited methods Java may not invoke itself.
   tap.textOf = (shown) => shown._shown();
   tap.fieldsOf = (shown) => Object.getPrototypeOf(shown)._fields;
-  tap.fromMap = (map) => Object.fromEntries(map);
 
   // Whole doubles would be written back as integers, so documents remember which fields were doubles.
   const wholeDoubles = new WeakMap();
@@ -309,31 +212,18 @@
     return known ? [...known].filter(([key, value]) => object[key] === value).map(([key]) => key) : [];
   };
 
-  const globals = {
-    ObjectId, Long, Int32, Double, Decimal128, Timestamp, Binary, MinKey, MaxKey, Code, BSONRegExp, BSONSymbol,
-    NumberLong: Long, NumberInt: Int32, NumberDecimal: Decimal128,
-  };
-  for (const [name, type] of Object.entries(globals)) {
-    global[name] = callable(type);
+  const kinds = [
+    [ObjectId, 'objectId'], [MinKey, 'minKey'], [MaxKey, 'maxKey'], [Code, 'code'], [BSONRegExp, 'bsonRegExp'],
+    [BSONSymbol, 'symbol'], [DBRef, 'object'],
+  ];
+  for (const [type, kind] of kinds) {
+    tap.describe(type, kind);
+    tap.types[type.name] = type;
+    global[type.name] = tap.callable(type);
   }
-  tap.types = { ...globals, Opaque, Date, RegExp };
+  tap.describe(Opaque, 'opaque');
+  Object.assign(tap.types, { Opaque, Date, RegExp, Uint8Array });
+  tap.Scalar = Scalar;
   global.ISODate = ISODate;
-  global.UUID = UUID;
-  global.BinData = (subtype, base64) => new Binary(base64, subtype);
-  global.HexData = (subtype, hex) => Binary.createFromHexString(hex, subtype);
-  global.DBRef = function DBRef(collection, id, database) {
-    return { $ref: collection, $id: id, ...(database === undefined ? {} : { $db: database }) };
-  };
-
-  global.EJSON = {
-    stringify(value, replacer, space, options) {
-      const all = [replacer, space, options];
-      const settings = all.find((one) => one !== null && typeof one === 'object' && !Array.isArray(one)) ?? {};
-      const indent = all.find((one) => typeof one === 'number') ?? 0;
-      return host.stringify(value, settings.relaxed !== false, indent);
-    },
-    parse: (text) => host.parseJson(String(text)),
-    serialize: (value, options) => JSON.parse(host.stringify(value, options?.relaxed !== false, 0)),
-    deserialize: (value) => host.parseJson(JSON.stringify(value)),
-  };
+  global.bsonsize = (document) => host.bsonSize(document);
 })

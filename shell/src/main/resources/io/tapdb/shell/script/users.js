@@ -12,7 +12,7 @@
   };
 
   /** Runs a command that changes users or roles; the last argument of each such method is its write concern. */
-  const change = (database, command, writeConcern) => database.runCommand({ ...command, ...tap.given({ writeConcern }) });
+  const change = (database, command, writeConcern) => database._change({ ...command, ...tap.given({ writeConcern }) });
 
   /** The fields of a user for a command: the shell's passwordDigestor is the command's digestPassword. */
   const userFields = ({ passwordDigestor, ...fields }) => {

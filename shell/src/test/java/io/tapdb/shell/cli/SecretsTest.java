@@ -26,6 +26,9 @@ class SecretsTest {
         "db.changeUserPassword('a', 'x')",
         "const pwd = 'x'",
         "connect('mongodb://a:x/y@host/db')",
+        "connect('a:x@host:27017/db')",
+        "new Mongo(\"a:x@host\")",
+        "connect('host/db', 'a', 'x')",
         "Mongo('tapdb://host/?tlsCertificateKeyFilePassword=x')"
       })
   void aStatementWithAPasswordIsRecognised(String statement) {
@@ -39,6 +42,7 @@ class SecretsTest {
         "db.auth('a')",
         "db.changeUserPassword('a', passwordPrompt())",
         "db.authors.find({mail: 'a@b'}, {name: 1})",
+        "connect('host:27017/db', 'a', passwordPrompt())",
         "connect('tapdb://host:27017/db')"
       })
   void otherStatementsAreKept(String statement) {

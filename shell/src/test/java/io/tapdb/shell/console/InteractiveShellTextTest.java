@@ -100,7 +100,7 @@ class InteractiveShellTextTest {
   }
 
   private static ScriptFailure failure(int code, String message) {
-    return new ScriptFailure("TapServerError", message, code, "Code", false);
+    return new ScriptFailure("MongoServerError", message, code, "Code", false);
   }
 
   @Test

@@ -202,7 +202,7 @@ class SessionScriptsTest {
                 + " errorLabels: ['TransientTransactionError'], cause: new Error('duplicate')})");
     assertThat(failure.line())
         .isEqualTo(
-            "TapServerError[NoSuchTransaction]: ended; caused by: duplicate"
+            "MongoServerError[NoSuchTransaction]: ended; caused by: duplicate"
                 + " (TransientTransactionError)");
     assertThat(failure.document().getArray("errorLabels")).hasSize(1);
   }
