@@ -63,13 +63,13 @@ final class CommandNames {
           commands.get(command, Document.class).getList("aliases", String.class, List.of()));
       for (String name : names) {
         today.add(name);
-        known(name, "", ofCommand(name + ".", released, words))
+        known(name, "", ofCommand(name + ".", released), words)
             .forEach(field -> today.add(name + "." + field));
       }
       String list = LISTS.get(command);
       if (list != null) {
         String prefix = command + "." + list + ".";
-        known(command, list, ofCommand(prefix, released, words))
+        known(command, list, ofCommand(prefix, released), words)
             .forEach(field -> today.add(prefix + field));
       }
     }
@@ -81,9 +81,8 @@ final class CommandNames {
     return today;
   }
 
-  private static Set<String> ofCommand(String prefix, Set<String> released, Set<String> words) {
-    Set<String> fields = new TreeSet<>(words);
-    fields.removeIf(Arguments::isGeneric);
+  private static Set<String> ofCommand(String prefix, Set<String> released) {
+    Set<String> fields = new TreeSet<>();
     for (String each : released) {
       if (each.startsWith(prefix) && each.indexOf('.', prefix.length()) < 0) {
         fields.add(each.substring(prefix.length()));
@@ -92,16 +91,21 @@ final class CommandNames {
     return fields;
   }
 
-  /** The given fields that a command accepts, or the elements of an array in it. */
-  private Set<String> known(String command, String list, Set<String> fields) {
-    Set<String> left = new TreeSet<>(fields);
+  /**
+   * The released fields and the words that a command accepts, or the elements of an array in it.
+   */
+  private Set<String> known(String command, String list, Set<String> released, Set<String> words) {
+    Set<String> left = new TreeSet<>(words);
+    left.removeIf(Arguments::isGeneric);
+    left.addAll(released);
     left.remove(command);
     for (String unknown = firstUnknown(command, list, left);
         !unknown.equals(NOBODY_HAS);
         unknown = firstUnknown(command, list, left)) {
       if (!left.remove(unknown)) {
         // it accepts any field, or reports another error
-        return Released.REWRITE ? Set.of() : left;
+        left.removeIf(field -> !released.contains(field));
+        return left;
       }
     }
     return left;

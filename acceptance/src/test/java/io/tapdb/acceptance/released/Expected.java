@@ -15,9 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.bson.BsonArray;
+import org.bson.BsonBinary;
 import org.bson.BsonDocument;
+import org.bson.BsonInt32;
 import org.bson.BsonInt64;
+import org.bson.BsonNull;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.bson.Document;
@@ -41,7 +47,16 @@ final class Expected {
           "links",
           "job",
           "rollback",
-          "retriedWrite");
+          "retriedWrite",
+          "set",
+          "servedBackups",
+          "plans",
+          "writeBlock",
+          "authorLoses",
+          "retriedMeasurements",
+          "laterWrites");
+
+  private static final Pattern INDEX_NAME = Pattern.compile("\"indexName\": \"([^\"]*)\"");
 
   private static final List<Integer> USUAL_PORTS = List.of(26_301, 26_302, 26_303);
 
@@ -100,6 +115,110 @@ final class Expected {
     }
   }
 
+  void checkPlans(TapClient node) {
+    for (BsonDocument plan : list("plans")) {
+      BsonDocument explain = new BsonDocument("explain", plan.get("command"));
+      String winner =
+          run(node, text(plan, "db"), explain)
+              .getDocument("queryPlanner")
+              .getDocument("winningPlan")
+              .toJson();
+      assertThat(INDEX_NAME.matcher(winner).results().map(name -> name.group(1)))
+          .as(text(plan, "name"))
+          .isEqualTo(plain(plan).getList("indexes", String.class));
+    }
+  }
+
+  /** The identity of the set, and the backups that it has served. */
+  void checkSet(TapClient member) {
+    if (all.containsKey("set")) {
+      BsonDocument config = admin(member, "{replSetGetConfig: 1}").getDocument("config");
+      assertThat(config.getDocument("settings").get("replicaSetId"))
+          .isEqualTo(all.getArray("set").get(0));
+      assertThat(config.getArray("members").stream().map(each -> each.asDocument().get("host")))
+          .containsExactlyElementsOf(all.getArray("set").get(1).asArray());
+    }
+    if (all.containsKey("servedBackups")) {
+      assertThat(relaxed(admin(member, "{serverStatus: 1}").getDocument("backups")).get("runs"))
+          .isEqualTo(all.get("servedBackups"));
+    }
+  }
+
+  /** Sends a user's write, which changes a document unless writes are blocked. */
+  void checkWriteBlock(RunningDirectories set, boolean isBlocked) {
+    for (BsonDocument write : list("writeBlock")) {
+      BsonDocument user =
+          list("users").stream()
+              .filter(each -> each.get("user").equals(write.get("user")))
+              .findFirst()
+              .orElseThrow();
+      try (TapClient client = set.primaryAs(login(user), text(user, "db"))) {
+        checkCode(client, write.clone().append("code", new BsonInt32(isBlocked ? 371 : 0)));
+      }
+    }
+  }
+
+  /** The session belongs to {@code root}. */
+  void checkRetriedMeasurements(RunningDirectories set) {
+    for (BsonDocument write : list("retriedMeasurements")) {
+      BsonBinary session = new BsonBinary(UUID.fromString(text(write, "session")));
+      BsonDocument command =
+          write
+              .getDocument("command")
+              .clone()
+              .append("lsid", new BsonDocument("id", session))
+              .append("txnNumber", new BsonInt64(write.getNumber("txnNumber").longValue()));
+      String namespace = text(write, "db") + "." + text(command, "insert");
+      try (TapClient primary = set.primaryAs(root(), "admin")) {
+        long before = count(primary, namespace);
+        assertThat(primary.database(text(write, "db")).runCommand(command))
+            .containsEntry("n", 2)
+            .doesNotContainKey("writeErrors");
+        assertThat(count(primary, namespace)).isEqualTo(before);
+      }
+    }
+  }
+
+  /** Writes into what the release has stored, and compares the result before and after a flush. */
+  void checkLaterWrites(TapClient primary) {
+    for (BsonDocument later : list("laterWrites")) {
+      for (BsonValue write : later.getArray("commands")) {
+        checkCode(primary, write.asDocument().clone().append("code", new BsonInt32(0)));
+      }
+      admin(primary, "{setParameter: 1, ttlMonitorSleepSecs: 1}");
+      BsonDocument expires = later.getDocument("expires");
+      TestCluster.await(
+          "expiry",
+          () -> count(primary, text(expires, "ns")) == expires.getInt32("left").getValue());
+      checkHashes(primary, later.getDocument("sha256OfDocuments"));
+      admin(primary, "{fsync: 1}");
+      checkHashes(primary, later.getDocument("sha256OfDocuments"));
+    }
+  }
+
+  private static void checkHashes(TapClient node, BsonDocument hashes) {
+    Document found = Inventory.take(node);
+    for (String namespace : hashes.keySet()) {
+      assertThat(found.get(namespace, Document.class))
+          .as(namespace)
+          .containsEntry("sha256OfDocuments", text(hashes, namespace));
+    }
+  }
+
+  /** Takes a privilege from the author of a link, which then carries nothing. */
+  void checkAuthorLoses(TapClient primary) {
+    for (BsonDocument loss : list("authorLoses")) {
+      run(primary, text(loss, "db"), loss.getDocument("command"));
+      String target = text(loss, "target");
+      long before = count(primary, target);
+      insertAtOrigin(primary, loss);
+      TestCluster.await(
+          "the refusal in the report",
+          () -> reported(primary, target).toString().contains(text(loss, "report")));
+      assertThat(count(primary, target)).isEqualTo(before);
+    }
+  }
+
   void checkRefused(TapClient primary) {
     list("refused").forEach(write -> checkCode(primary, write));
   }
@@ -124,13 +243,17 @@ final class Expected {
     for (BsonDocument stream : list("changeStream")) {
       List<BsonValue> wanted = stream.getArray("events");
       String namespace = text(stream, "ns");
+      boolean isTyped =
+          text(wanted.getFirst().asDocument().getDocument("_id"), "_data").startsWith("82");
+      Function<BsonValue, BsonDocument> asReleased =
+          isTyped ? BsonValue::asDocument : Expected::withoutAdditions;
       assertThat(events(member, namespace, stream.getDocument("options"), wanted.size()))
-          .map(Expected::withoutAdditions)
+          .map(asReleased)
           .isEqualTo(wanted);
       BsonDocument resume =
           new BsonDocument("resumeAfter", wanted.getFirst().asDocument().get("_id"));
       assertThat(events(member, namespace, resume, 1))
-          .map(event -> withoutAdditions(event).get("_id"))
+          .map(event -> asReleased.apply(event).get("_id"))
           .containsExactly(wanted.get(1).asDocument().get("_id"));
     }
   }
@@ -150,7 +273,7 @@ final class Expected {
       List<BsonValue> wanted = reader.getArray("nextKeys");
       BsonDocument options = new BsonDocument("name", reader.get("name"));
       assertThat(events(primary, text(reader, "ns"), options, wanted.size()))
-          .map(event -> event.asDocument().get("documentKey"))
+          .map(event -> event.asDocument().get("documentKey", BsonNull.VALUE))
           .isEqualTo(wanted);
     }
   }
@@ -159,23 +282,38 @@ final class Expected {
   void startLinks(TapClient primary) {
     for (BsonDocument link : list("links")) {
       String target = text(link, "target");
-      BsonDocument report = run(primary, "admin", BsonDocument.parse("{replicationReport: 1}"));
-      assertThat(plain(report).getList("links", Document.class))
-          .filteredOn(each -> each.get("target").equals(target))
+      assertThat(reported(primary, target))
           .isNotEmpty()
-          .allMatch(each -> each.get("state").equals("DISABLED"));
+          .allMatch(each -> text(each, "state").equals("DISABLED"));
       run(primary, "admin", new BsonDocument("startReplication", new BsonString(target)));
     }
   }
 
   void checkLinks(TapClient primary) {
     for (BsonDocument link : list("links")) {
-      String origin = text(link, "origin");
       String target = text(link, "target");
-      Document inserted = plain(link.getDocument("insert"));
-      primary.database(database(origin)).collection(collection(origin)).insertOne(inserted);
+      Document inserted = insertAtOrigin(primary, link);
       RunningDirectories.awaitIn(primary, database(target), collection(target), inserted);
+      if (link.containsKey("authors")) {
+        assertThat(reported(primary, target).stream().map(each -> each.get("author")))
+            .containsExactlyElementsOf(link.getArray("authors"));
+      }
     }
+  }
+
+  private static Document insertAtOrigin(TapClient primary, BsonDocument link) {
+    String origin = text(link, "origin");
+    Document inserted = plain(link.getDocument("insert"));
+    primary.database(database(origin)).collection(collection(origin)).insertOne(inserted);
+    return inserted;
+  }
+
+  /** The links into a collection, as {@code replicationReport} shows them. */
+  private static List<BsonDocument> reported(TapClient primary, String target) {
+    return admin(primary, "{replicationReport: 1}").getArray("links").stream()
+        .map(BsonValue::asDocument)
+        .filter(link -> text(link, "target").equals(target))
+        .toList();
   }
 
   void checkJob(TapClient primary, boolean isPaused) {
@@ -216,6 +354,9 @@ final class Expected {
   /** The session belongs to no user, so this needs a client without a login. */
   void checkRetriedWrite(TapClient primary) {
     for (BsonDocument write : list("retriedWrite")) {
+      if (!write.containsKey("command")) {
+        continue;
+      }
       BsonDocument command = BsonDocument.parse("{" + text(write, "command") + "}");
       command.append("txnNumber", new BsonInt64(command.getNumber("txnNumber").longValue()));
       Document reply = primary.database("shop").runCommand(command);
@@ -261,6 +402,10 @@ final class Expected {
     TapDatabase any =
         node.database(database).withReadPreference(TapReadPreference.SECONDARY_PREFERRED);
     return any.runCommand(command, new BsonDocumentCodec());
+  }
+
+  private static BsonDocument admin(TapClient node, String command) {
+    return run(node, "admin", BsonDocument.parse(command));
   }
 
   private static long count(TapClient node, String namespace) {

@@ -107,7 +107,9 @@ class OthersDirectoriesTest {
     expected.ports().forEach(port -> ports.put(directory.resolve("fixture" + ports.size()), port));
     List<String> options = new ArrayList<>(List.of("--replSet", "fixture"));
     try (RunningDirectories set = RunningDirectories.start(ports, options, "")) {
+      // first, since the records of such old sessions expire a minute after the start
       expected.checkRetriedWrite(set.primary());
+      expected.checkRetriedMeasurements(set);
       checkContent(set, expected, name(archive));
     }
     expected.checkRollback(directory);
@@ -119,8 +121,11 @@ class OthersDirectoriesTest {
       expected.checkUsers(set);
       expected.checkNamedReader(set.primary());
       expected.checkRefused(set.primary());
+      expected.checkWriteBlock(set, false);
+      expected.checkLaterWrites(set.primary());
       expected.checkLinks(set.primary());
       expected.checkJob(set.primary(), false);
+      expected.checkAuthorLoses(set.primary());
       set.kill();
     }
   }
@@ -129,7 +134,9 @@ class OthersDirectoriesTest {
     set.awaitEqual();
     for (TapClient member : set.all()) {
       expected.checkInventory(member, name);
+      expected.checkSet(member);
       expected.checkQueries(member);
+      expected.checkPlans(member);
       expected.checkChangeStream(member);
     }
     expected.checkLocal(set);
@@ -160,12 +167,16 @@ class OthersDirectoriesTest {
         expected.checkInventory(node.primary(), name);
         if (choice.isEmpty()) {
           expected.checkQueries(node.primary());
+          expected.checkPlans(node.primary());
           expected.checkUsers(node);
           expected.checkRefused(node.primary());
+          expected.checkLaterWrites(node.primary());
           expected.startLinks(node.primary());
           expected.checkLinks(node.primary());
           expected.checkJob(node.primary(), true);
+          expected.checkAuthorLoses(node.primary());
         }
+        expected.checkWriteBlock(node, moment.getBoolean("writeBlock", false));
       }
     }
   }

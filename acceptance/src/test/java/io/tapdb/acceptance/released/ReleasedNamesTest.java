@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.perf.node.ChildProcess;
+import io.tapdb.perf.set.Ports;
 import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,14 +31,18 @@ class ReleasedNamesTest {
 
   private static ChildProcess node;
   private static TapClient client;
+  private static int httpPort;
 
   /** A single-member set in the directory layout of {@code tapdb cluster}. */
   @BeforeAll
   static void start() throws IOException {
     Path data = directory.resolve("data");
+    httpPort = Ports.next();
     node =
         NodeOnDirectory.process(
-            data, List.of("--replSet", "rs0", "--oplogSize", "64", "--logpath", log().toString()));
+            data,
+            List.of(
+                "--replSet=rs0", "--oplogSize=64", "--logpath=" + log(), "--httpPort=" + httpPort));
     client = NodeOnDirectory.connect(node);
     String host = "127.0.0.1:" + node.port();
     admin("{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '" + host + "'}]}}");
@@ -114,6 +119,21 @@ class ReleasedNamesTest {
   @Test
   void whatScriptsRead() throws IOException {
     check("output", OutputNames.today(uri(), directory, log()));
+  }
+
+  @Test
+  void classesOfTheEmbeddedLibrary() throws IOException {
+    check("embedded", EmbeddedNames.today());
+  }
+
+  @Test
+  void routesOfHttp() throws Exception {
+    check("routes", RouteNames.today(httpPort, released("routes")));
+  }
+
+  @Test
+  void valuesOfTheChart() throws IOException {
+    check("chart", ChartNames.today());
   }
 
   @Test
