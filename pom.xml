@@ -123,7 +123,7 @@
     <!-- the modules that decide say false here -->
     <may.touch.the.machine>true</may.touch.the.machine>
 
-    <excluded.test.groups>full,soak,clients</excluded.test.groups>
+    <excluded.test.groups>full,release,soak,clients</excluded.test.groups>
     <test.groups/>
   </properties>
 
@@ -838,10 +838,21 @@
     <profile>
       <id>full</id>
       <properties>
-        <excluded.test.groups>soak</excluded.test.groups>
+        <excluded.test.groups>release,soak</excluded.test.groups>
         <test.groups>full</test.groups>
         <default.tier>false</default.tier>
         <!-- most of these JVMs drive other processes, or end before the optimising compiler has paid for itself -->
+        <full.tier.jit>-XX:TieredStopAtLevel=1</full.tier.jit>
+      </properties>
+    </profile>
+
+    <!-- mvn verify -Prelease: the tests that cost most and rarely fail, which .ci/release runs. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <excluded.test.groups>soak</excluded.test.groups>
+        <test.groups>release</test.groups>
+        <default.tier>false</default.tier>
         <full.tier.jit>-XX:TieredStopAtLevel=1</full.tier.jit>
       </properties>
     </profile>

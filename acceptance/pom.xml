@@ -169,5 +169,11 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>release</id>
+      <properties>
+        <forkCount>2</forkCount>
+      </properties>
+    </profile>
   </profiles>
 </project>

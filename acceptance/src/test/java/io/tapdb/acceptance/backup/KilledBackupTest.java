@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * be asked for an earlier one, so it is computed from the oplog; after each round that computation
  * must agree with the {@code dbHash} of the set itself.
  */
-@Tag("full")
+@Tag("release")
 class KilledBackupTest {
   private static final int WRITES_BEFORE_BACKUP = 100;
   private static final int ROUNDS_OF_DIRECTORY = 4;

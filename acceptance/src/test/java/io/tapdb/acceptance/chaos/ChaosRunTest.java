@@ -14,7 +14,7 @@ import picocli.CommandLine;
  * ChaosRun}. The soak form uses a random seed, or that of {@code -Dseed=N}; the output tells how to
  * repeat a run.
  */
-@Tag("full")
+@Tag("release")
 class ChaosRunTest {
   private static final long SEED = 20_261_120;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Goal: somebody who has a clone of this repository and the README uses the driver in a project of
  * their own. The clone has what was committed, not what was changed since.
  */
-@Tag("full")
+@Tag("release")
 class DriverAsDependencyTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   private static final String SAMPLE = "driver/sample";

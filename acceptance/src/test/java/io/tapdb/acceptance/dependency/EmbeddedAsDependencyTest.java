@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: programs outside of this build use the embedded set as the README says, and unharmed. */
-@Tag("full")
+@Tag("release")
 @ExtendWith(Packages.Shared.class)
 class EmbeddedAsDependencyTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));

@@ -40,7 +40,7 @@ class PodsTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aSetStartsIsUpdatedLosesAVolumeAndIsBackedUp() throws Exception {
     install("settleSeconds=0");
     startWrites(Duration.ZERO);

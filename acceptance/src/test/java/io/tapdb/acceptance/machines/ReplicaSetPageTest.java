@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: who follows docs/replica-set.md gets a set, and can change it. Method: every line of the
  * page is typed, in its order, on machines with the addresses of the page.
  */
-@Tag("full")
+@Tag("release")
 class ReplicaSetPageTest {
   private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/replica-set.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");

@@ -56,7 +56,7 @@ class SecurityPageTest {
   @TempDir private Path directory;
 
   @Test
-  @Tag("full")
+  @Tag("release")
   @Timeout(900)
   void everyBlockOfThePageDoesWhatItSays() throws IOException, InterruptedException {
     assertThat(type(withCertificates(Files.readString(PAGE))))

@@ -37,7 +37,7 @@ class KilledMoveTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void threeKillsLoseAndRepeatNothing() throws IOException {
     moves(1, 1, 1);
   }

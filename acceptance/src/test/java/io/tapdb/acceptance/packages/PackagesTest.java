@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the packages contain, and the life of the Debian package from installation to purge. */
-@Tag("full")
+@Tag("release")
 @ExtendWith(Packages.Shared.class)
 class PackagesTest {
   private static final int NOT_POSSIBLE_HERE = 77;

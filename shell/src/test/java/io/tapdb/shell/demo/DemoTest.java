@@ -58,7 +58,7 @@ class DemoTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void everyOperationSucceedsOnDocumentsOfAFile() throws Exception {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < 400; i++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the simulator notices a member on which a revoked right goes on counting. */
-@Tag("full")
+@Tag("release")
 class PlantedAccessBugTest {
   /** Members whose connections keep the privileges that they had at their login. */
   private static Dispatcher neverLookingAgain(Dispatcher node) {

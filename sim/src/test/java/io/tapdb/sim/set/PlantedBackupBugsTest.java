@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the simulator finds bugs of backups. Method: that of {@link PlantedBugsTest}, with one rule
  * of the tool broken.
  */
-@Tag("full")
+@Tag("release")
 class PlantedBackupBugsTest {
   private static void assertFound(long seed, BackupRules rules) {
     PlantedBugsTest.assertFound(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the simulator finds bugs of links. Method: that of {@link PlantedBugsTest}, with one rule
  * broken in all members of two sets.
  */
-@Tag("full")
+@Tag("release")
 class PlantedLinkBugsTest {
   private static final int SECONDS = 30;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the simulator finds bugs of change streams. Method: that of {@link PlantedBugsTest}, with
  * one rule of streams broken in all members.
  */
-@Tag("full")
+@Tag("release")
 class PlantedStreamBugsTest {
   private static final Pattern RESUMED =
       Pattern.compile("\"resumeAfter\": \\{\"_data\": \"(.{8})(.{8})[^\"]*\"}");

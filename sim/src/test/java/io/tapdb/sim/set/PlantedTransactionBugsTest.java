@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the simulator finds bugs in transactions. Method: one rule is broken in all members, as in
  * {@link PlantedBugsTest}.
  */
-@Tag("full")
+@Tag("release")
 class PlantedTransactionBugsTest {
   private static void assertFound(long seed, TransactionRules rules, String... invariants) {
     assertFound(seed, reader -> rules, invariants);
