@@ -22,4 +22,7 @@ items.dropIndex('b.c_1');
 catalog.runCommand({collMod: name, index: {name: 'b_1', expireAfterSeconds: 200000}});
 items.renameCollection(name + 'new');
 catalog[name + 'gone'].insertOne({});
+catalog[name + 'gone'].createIndexes([{a: 1}, {b: 1}], {background: true});
+catalog[name + 'gone'].replaceOne({}, {});
+catalog[name + 'gone'].dropIndexes();
 catalog[name + 'gone'].drop();

@@ -19,9 +19,9 @@ function mirror(name, level) {
   demand(`feature level ${level}`, () => Number(rs.status().featureLevel) === level);
 }
 
-function define() {
+function define(level) {
   origin.getDB().createCollection('items');
-  mirror('released', 4);
+  mirror('released', level);
   copies.createCollection('gathered', {sources: [{from: 'old.items', ids: 'tag'}, {from: 'new.items', ids: 'tag'}]});
   scheduleJob({_id: 'copy', at: '03:00', from: '2096-01-01', run: {cloneCollection: 'copies.cloned', from: 'old.items', drop: true}});
   const reader = origin.watch([], {name: 'reader'});
