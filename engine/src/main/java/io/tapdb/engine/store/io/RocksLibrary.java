@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.io.FileTrees;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,17 +21,32 @@ public final class RocksLibrary {
   private RocksLibrary() {}
 
   /**
-   * Loads it once per process from a file that is deleted when this returns.
+   * Loads it once per class loader from a file that is deleted when this returns.
    *
-   * @param directory exists, and is emptied at the next start if the process is killed meanwhile
+   * @param directory exists, and is emptied at the next start if the process is killed meanwhile;
+   *     {@code ROCKSDB_SHAREDLIB_DIR} takes precedence
    */
   public static synchronized void load(Path directory) throws IOException {
-    if (System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
+    String shared = System.getenv("ROCKSDB_SHAREDLIB_DIR");
+    if (shared == null || shared.isEmpty()) {
+      loadFrom(directory);
+    } else if (Files.isDirectory(Path.of(shared)) && Files.isWritable(Path.of(shared))) {
+      // every copy of RocksDB unpacks to the same name, and only one class loader may have a file
+      Path own = Files.createTempDirectory(Path.of(shared), "tapdb-");
       try {
-        NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
-      } catch (UnsatisfiedLinkError refused) {
-        // the disk may be mounted noexec; RocksDB's own choice is tried below
+        loadFrom(own);
+      } finally {
+        FileTrees.delete(own);
       }
+    }
+    RocksDB.loadLibrary();
+  }
+
+  private static void loadFrom(Path directory) throws IOException {
+    try {
+      NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+    } catch (UnsatisfiedLinkError refused) {
+      // the disk may be mounted noexec; RocksDB's own choice is tried next
     }
     // a loaded library no longer needs its file name
     try (DirectoryStream<Path> unpacked = Files.newDirectoryStream(directory, FILES)) {
@@ -38,6 +54,5 @@ public final class RocksLibrary {
         Files.deleteIfExists(file);
       }
     }
-    RocksDB.loadLibrary();
   }
 }
