@@ -84,6 +84,9 @@ with_wanted_memory() {
   # the accounts keep direct memory within its part; the JVM's limit ends the node, so it leaves room for a peak
   flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=$((2 * direct))m")
   flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total" "-Dtapdb.memory.cacheMB=$cache")
+  # By itself, glibc soon takes even blocks of 32 MiB from its heap, whose holes it never returns to the system.
+  # Fixing one threshold fixes the other too.
+  export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-2097152} MALLOC_TRIM_THRESHOLD_=${MALLOC_TRIM_THRESHOLD_:-16777216}
 }
 
 # Shortens the pauses of the serial collector, which may have to copy the whole young generation, by default a third of

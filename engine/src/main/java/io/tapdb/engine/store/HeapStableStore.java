@@ -25,6 +25,7 @@ public final class HeapStableStore implements StableStore {
   private volatile State state = new State(OpTime.NULL, Map.of());
   private boolean full;
   private boolean broken;
+  private int maxKeyLength = Integer.MAX_VALUE;
   private final Map<Long, Checkpoint> checkpoints = new TreeMap<>();
 
   /**
@@ -42,6 +43,11 @@ public final class HeapStableStore implements StableStore {
     broken = isBroken;
   }
 
+  /** Makes its next snapshots ask for no longer keys. */
+  public void maxKeyLength(int bytes) {
+    maxKeyLength = bytes;
+  }
+
   @Override
   public OpTime flushed() {
     return state.flushed();
@@ -49,7 +55,7 @@ public final class HeapStableStore implements StableStore {
 
   @Override
   public StableSnapshot snapshot() {
-    return new Frozen(state);
+    return new Frozen(state, maxKeyLength);
   }
 
   @Override
@@ -158,7 +164,7 @@ public final class HeapStableStore implements StableStore {
   @Override
   public void close() {}
 
-  private record Frozen(State state) implements StableSnapshot {
+  private record Frozen(State state, int maxKeyLength) implements StableSnapshot {
     private NavigableMap<byte[], byte[]> table(int table) {
       return state.tables().getOrDefault(table, EMPTY);
     }

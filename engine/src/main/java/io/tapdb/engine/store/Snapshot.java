@@ -281,6 +281,11 @@ public final class Snapshot implements AutoCloseable {
     return row == null ? CollectionTotals.NONE : CollectionTotals.decode(row, 0);
   }
 
+  /** The longest key for which the stable store has memory at present. */
+  public int maxKeyLength() {
+    return view.base().maxKeyLength();
+  }
+
   /** How much the collections in memory may take of the heap. */
   public long maxMemoryBytes() {
     return view.base().maxMemoryBytes();

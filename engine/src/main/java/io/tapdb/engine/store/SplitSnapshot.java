@@ -84,6 +84,11 @@ record SplitSnapshot(
   }
 
   @Override
+  public int maxKeyLength() {
+    return disk.maxKeyLength();
+  }
+
+  @Override
   public void close() {
     disk.close();
   }

@@ -57,6 +57,11 @@ public interface StableSnapshot extends AutoCloseable {
     return Long.MAX_VALUE;
   }
 
+  /** The longest key for which the store has memory at present; it takes longer ones too. */
+  default int maxKeyLength() {
+    return Integer.MAX_VALUE;
+  }
+
   /** How much the tables in memory may take of the heap. */
   default long maxMemoryBytes() {
     return 0;

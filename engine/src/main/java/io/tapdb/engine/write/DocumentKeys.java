@@ -24,6 +24,7 @@ final class DocumentKeys implements KeyMeter {
   private final WriteMemory memory;
   private final boolean mayRefuse;
   private long bytes;
+  private int longest;
   private boolean newFormat;
 
   /** The bytes of the keys in the last index, which exist twice until they have been copied. */
@@ -81,6 +82,7 @@ final class DocumentKeys implements KeyMeter {
     if (mayRefuse && bytes > memory.maxKeyBytes()) {
       throw Refusals.tooManyKeys("a document in all its indexes", memory.maxKeyBytes());
     }
+    longest = Math.max(longest, length);
     copied += length;
     memory.take(2L * length + KEY_BYTES);
     memory.work().pass(length + KEY_BYTES);
@@ -89,6 +91,11 @@ final class DocumentKeys implements KeyMeter {
   @Override
   public void noteNewFormat() {
     newFormat = true;
+  }
+
+  /** The length of the longest key so far. */
+  int longest() {
+    return longest;
   }
 
   boolean needsNewFormat() {

@@ -194,6 +194,15 @@ final class DocumentWrite {
     return keys;
   }
 
+  /** The length of the longest key that the write adds. */
+  int longestNewKey() {
+    int longest = 0;
+    for (KeyChange key : keys) {
+      longest = Math.max(longest, key.value() == null ? 0 : key.key().length);
+    }
+    return longest;
+  }
+
   /** For an index by its number: bits of the fields that become multikey with this write. */
   long newMultikey(int index) {
     return multikey[index];

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Refuses writes to a collection in memory that is not complete here, or has no room, and writes
- * that would fill the heap with users, roles or jobs.
+ * Refuses writes to a collection in memory that is not complete here, or has no room, writes that
+ * would fill the heap with users, roles or jobs, and long keys for which the store has no memory.
  */
 final class MemoryRules {
   /** Every member keeps all their documents, parsed into some five times their size. */
@@ -85,6 +85,23 @@ final class MemoryRules {
   void checkFill(CollectionEntry collection) {
     if (collection.isInMemory()) {
       take(1);
+    }
+  }
+
+  /** Checks the longest key that a change or an index build adds to a collection. */
+  void checkKey(CollectionEntry collection, int length) {
+    int limit = view.snapshot().maxKeyLength();
+    if (length > limit && !collection.isInMemory()) {
+      throw new TapdbException(
+          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          "an index key of "
+              + length
+              + " bytes in "
+              + collection.namespace()
+              + " was refused: the memory for keys of more than "
+              + limit
+              + " bytes is full; index shorter values or use a hashed index, drop indexes with"
+              + " long keys, or start the members with a larger --memoryMB");
     }
   }
 

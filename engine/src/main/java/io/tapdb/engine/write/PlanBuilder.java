@@ -244,7 +244,9 @@ public final class PlanBuilder {
     charged.keep(0);
     charged.take(DocumentWrite.WRITE_BYTES + bytes);
     charged.work().pass(bytes);
-    return DocumentWrite.planned(collection, recordId, before, after, charged);
+    DocumentWrite write = DocumentWrite.planned(collection, recordId, before, after, charged);
+    memory.checkKey(collection, write.longestNewKey());
+    return write;
   }
 
   private void add(DocumentWrite write, byte[] entry, StatementMark mark) {
@@ -386,6 +388,9 @@ public final class PlanBuilder {
     long bytes = 0;
     for (IndexFill fill : fills) {
       bytes += fill.add(recordId, keys);
+    }
+    if (mayFail) {
+      memory.checkKey(collection, keys.longest());
     }
     keys.checkWithOtherIndexes(collection);
     charged.keep(bytes);

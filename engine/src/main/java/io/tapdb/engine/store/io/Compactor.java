@@ -45,6 +45,7 @@ final class Compactor implements AutoCloseable {
   private final AtomicLong droppedBytes = new AtomicLong(DROPPED_BYTES);
 
   private final Deque<Job> requests = new ArrayDeque<>();
+  private Runnable afterEach;
   private Job running;
   private boolean ended;
 
@@ -59,7 +60,9 @@ final class Compactor implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("compactor").daemon().unstarted(this::run);
   }
 
-  void start() {
+  /** Starts the thread, which also runs that task after each request, and every few seconds. */
+  void start(Runnable afterEach) {
+    this.afterEach = afterEach;
     thread.start();
   }
 
@@ -97,6 +100,7 @@ final class Compactor implements AutoCloseable {
         } else if (rest.getAndUpdate(looks -> Math.max(0, looks - 1)) == 0) {
           look();
         }
+        afterEach.run();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

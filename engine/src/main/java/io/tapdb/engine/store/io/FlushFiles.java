@@ -81,6 +81,11 @@ final class FlushFiles {
       }
       begin(toTable);
     }
+    if (key.length > LongKeys.SHORT_BYTES) {
+      // the keys at the ends of each file stay in memory
+      end = null;
+      growsAtEnd = false;
+    }
     Held entry = new Held(RocksKeys.key(toTable, key), value);
     held.addLast(entry);
     heldBytes += entry.bytes();

@@ -67,6 +67,22 @@ final class RocksGauges {
         + property("rocksdb.estimate-table-readers-mem");
   }
 
+  /** What the block cache cannot evict. */
+  long pinnedBytes() {
+    return property("rocksdb.block-cache-pinned-usage");
+  }
+
+  /** The size of the tops of all files' indexes. */
+  long indexTopBytes() {
+    try {
+      return Long.parseLong(
+          db.getMapProperty("rocksdb.aggregated-table-properties").get("top_level_index_size"));
+    } catch (RocksDBException unreadable) {
+      // reads report a damaged file
+      return 0;
+    }
+  }
+
   long filesAtLevel0() {
     return property("rocksdb.num-files-at-level0");
   }
@@ -75,7 +91,7 @@ final class RocksGauges {
     return Map.of(
         "blockCacheBytes", property("rocksdb.block-cache-usage"),
         "blockCacheLimitBytes", property("rocksdb.block-cache-capacity"),
-        "blockCachePinnedBytes", property("rocksdb.block-cache-pinned-usage"),
+        "blockCachePinnedBytes", pinnedBytes(),
         "writeBufferBytes", property("rocksdb.size-all-mem-tables"),
         "filesAtLevel0", filesAtLevel0(),
         "pendingCompactionBytes", property("rocksdb.estimate-pending-compaction-bytes"),

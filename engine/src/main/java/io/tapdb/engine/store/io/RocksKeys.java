@@ -38,6 +38,10 @@ final class RocksKeys {
     return key;
   }
 
+  static KeyRange whole(int table) {
+    return new KeyRange(first(table), first(table + 1));
+  }
+
   static byte[] low(int table, KeyRange range) {
     return range.low() == null ? first(table) : key(table, range.low());
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import java.nio.file.Path;
 import java.util.Properties;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
@@ -8,6 +9,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /**
  * The options with which the node's RocksDB stores are opened.
@@ -67,10 +69,14 @@ final class RocksOptions implements AutoCloseable {
    */
   private static final long MANIFEST_BYTES = 4L << 20;
 
+  /** Room for a few files that begin and end with keys of megabytes. */
+  private static final long MIN_LONG_KEY_BYTES = 96L << 20;
+
   private static final int NEVER = Integer.MAX_VALUE;
 
   private final Options options;
   private final long maxBytes;
+  private long longKeyBytes;
 
   RocksOptions(long blockCacheBytes) {
     this(blockCacheBytes, FEW_OPEN_FILES);
@@ -98,6 +104,7 @@ final class RocksOptions implements AutoCloseable {
   private RocksOptions(long blockCacheBytes, int openFiles) {
     RocksDB.loadLibrary();
     maxBytes = blockCacheBytes + 2 * WRITE_BUFFER_BYTES;
+    longKeyBytes = Math.max(blockCacheBytes, MIN_LONG_KEY_BYTES);
     options =
         parsed(Math.max(blockCacheBytes - openFiles * READER_BYTES, blockCacheBytes / 2))
             .setCreateIfMissing(true)
@@ -155,6 +162,36 @@ final class RocksOptions implements AutoCloseable {
   /** The memory for cached blocks, open files and memtables together. */
   long maxBytes() {
     return maxBytes;
+  }
+
+  /** The memory that {@link LongKeys} may hold. */
+  long longKeyBytes() {
+    return longKeyBytes;
+  }
+
+  /** Sets another limit for {@link LongKeys}; for tests. */
+  RocksOptions withLongKeyBytes(long bytes) {
+    longKeyBytes = bytes;
+    return this;
+  }
+
+  /** Opens or creates a store, with the size of files that it has asked for. */
+  RocksDB open(Path directory) throws RocksDBException {
+    RocksDB db = RocksDB.open(options, directory.toString());
+    LargeFiles files;
+    try {
+      files = LargeFiles.read(db);
+    } catch (RocksDBException damaged) {
+      db.close();
+      throw damaged;
+    }
+    if (files.bytes() == 0) {
+      return db;
+    }
+    // this cancels any compaction that has begun with the usual sizes
+    db.close();
+    files.applyTo(options);
+    return RocksDB.open(options, directory.toString());
   }
 
   @Override

@@ -51,16 +51,19 @@ final class RocksSnapshot implements StableSnapshot {
   private final ReadOptions once;
   private final DeadRanges dead;
   private final long cacheBytes;
+  private final LongKeys longKeys;
 
   /** Its owner, and the prefetchers of scans that are reading. */
   private final AtomicInteger holders = new AtomicInteger(1);
 
   /** Takes over the snapshot; the ranges are those of the same state. */
-  RocksSnapshot(RocksDB db, Snapshot snapshot, DeadRanges dead, long cacheBytes) {
+  RocksSnapshot(
+      RocksDB db, Snapshot snapshot, DeadRanges dead, long cacheBytes, LongKeys longKeys) {
     this.db = db;
     this.snapshot = snapshot;
     this.dead = dead;
     this.cacheBytes = cacheBytes;
+    this.longKeys = longKeys;
     this.options = new ReadOptions().setSnapshot(snapshot);
     this.once = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
   }
@@ -185,6 +188,11 @@ final class RocksSnapshot implements StableSnapshot {
   @Override
   public long cacheBytes() {
     return cacheBytes;
+  }
+
+  @Override
+  public int maxKeyLength() {
+    return longKeys.maxKeyLength();
   }
 
   @Override

@@ -4,7 +4,6 @@ package io.tapdb.engine.store.io;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.Footprint;
-import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
@@ -60,6 +59,7 @@ public final class RocksStableStore implements StableStore {
   private final RocksGauges gauges;
   private final Compactor compactor;
   private final LargeDrops largeDrops;
+  private final LongKeys longKeys;
 
   /** Locked while the state changes, and while its files are linked for a checkpoint. */
   private final Object shape = new Object();
@@ -86,6 +86,7 @@ public final class RocksStableStore implements StableStore {
     this.pace = new FlushThrottle(gauges::filesAtLevel0);
     this.compactor = new Compactor(db, garbage);
     this.largeDrops = new LargeDrops(db, gauges);
+    this.longKeys = new LongKeys(db, directory, gauges, compactor, settings.longKeyBytes());
     byte[] stored = db.get(FLUSHED);
     this.flushed = stored == null ? OpTime.NULL : decode(stored);
   }
@@ -98,13 +99,17 @@ public final class RocksStableStore implements StableStore {
    */
   public static RocksStableStore open(Path directory, long blockCacheBytes, int openFiles)
       throws IOException {
-    return open(
-        directory, Method.FILES, RocksOptions.forStableStore(blockCacheBytes, openFiles), true);
+    return open(directory, RocksOptions.forStableStore(blockCacheBytes, openFiles));
   }
 
   /** The same with few open files, for a small store. */
   public static RocksStableStore open(Path directory, long blockCacheBytes) throws IOException {
     return open(directory, blockCacheBytes, RocksOptions.FEW_OPEN_FILES);
+  }
+
+  /** The same with other options. */
+  static RocksStableStore open(Path directory, RocksOptions settings) throws IOException {
+    return open(directory, Method.FILES, settings, true);
   }
 
   /** The same as on a file system without hard links. */
@@ -161,9 +166,10 @@ public final class RocksStableStore implements StableStore {
       StoreDirectories.create(directory);
       deleteLeftovers(directory);
       boolean links = mayLink && HardLinks.areSupportedIn(directory, FILE_PREFIX);
-      RocksDB db = RocksDB.open(settings.options(), directory.toString());
+      RocksDB db = settings.open(directory);
       RocksStableStore store = new RocksStableStore(directory, method, settings, db, links);
-      store.compactor.start();
+      store.longKeys.start();
+      store.compactor.start(store.longKeys::look);
       return store;
     } catch (IOException failure) {
       settings.close();
@@ -205,11 +211,12 @@ public final class RocksStableStore implements StableStore {
     Snapshot snapshot = db.getSnapshot();
     boolean sameState = before != null && before == dead;
     return new RocksSnapshot(
-        db, snapshot, sameState ? before : new DeadRanges(), settings.maxBytes());
+        db, snapshot, sameState ? before : new DeadRanges(), settings.maxBytes(), longKeys);
   }
 
   @Override
   public void flush(Entries sorted, OpTime upTo) throws IOException {
+    longKeys.awaitRoom();
     DeadRanges next = dead.copy();
     dead = null;
     try {
@@ -315,7 +322,7 @@ public final class RocksStableStore implements StableStore {
       }
       db.write(options, batch);
       db.flush(wait);
-      compactor.noteDropped(bytes);
+      compactor.noteDropped(bytes + longKeys.noteDropped(tables));
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
     } finally {
@@ -352,15 +359,13 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public Compaction compact(List<Integer> tables) {
-    return compactor.request(
-        tables.stream()
-            .map(table -> new KeyRange(RocksKeys.first(table), RocksKeys.first(table + 1)))
-            .toList());
+    return compactor.request(tables.stream().map(RocksKeys::whole).toList());
   }
 
   /** What its thread does every few seconds. */
   void reclaim() {
     compactor.look();
+    longKeys.look();
   }
 
   @Override
@@ -412,7 +417,7 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public Footprint offHeap() {
-    return new Footprint(gauges.offHeapBytes(), settings.maxBytes());
+    return new Footprint(gauges.offHeapBytes() + longKeys.endBytes(), settings.maxBytes());
   }
 
   @Override
