@@ -33,6 +33,7 @@ final class GuestMember {
 
   private final int number;
   private final ServerOptions options;
+  private final boolean isTemporary;
   private final long heapBytes;
   private final Map<String, Doc> failPoints = new HashMap<>();
   private ServerLog log;
@@ -47,6 +48,7 @@ final class GuestMember {
     Map<String, String> parameters = new HashMap<>(set.parameters());
     parameters.putIfAbsent("enableTestCommands", "true");
     this.number = number;
+    this.isTemporary = site.isTemporary();
     this.heapBytes =
         Math.clamp(
             Runtime.getRuntime().maxMemory() / 2 / set.members(), MIN_HEAP_BYTES, MAX_HEAP_BYTES);
@@ -84,7 +86,11 @@ final class GuestMember {
     try {
       Hosting guest =
           new Hosting(
-              true, heapBytes, code -> endSoon(start, null), cause -> endSoon(start, cause));
+              true,
+              isTemporary,
+              heapBytes,
+              code -> endSoon(start, null),
+              cause -> endSoon(start, cause));
       process =
           NodeProcess.start(
               options,

@@ -37,19 +37,23 @@ public final class FileDisk implements LogDisk {
 
   private final Path directory;
   private final boolean sparse;
+  private final boolean syncs;
 
   /** Creates the directory if it does not exist, and deletes incomplete segments in it. */
   public FileDisk(Path directory) throws IOException {
-    this(directory, false);
+    this(directory, false, true);
   }
 
   /**
-   * The same with a choice.
+   * The same with choices.
    *
    * @param sparse whether new files get their blocks only as they are written, for a log that is
    *     likely to stay short
+   * @param syncs false for files that need not outlive the running system, whose page cache keeps
+   *     them when a process ends
    */
-  public FileDisk(Path directory, boolean sparse) throws IOException {
+  public FileDisk(Path directory, boolean sparse, boolean syncs) throws IOException {
+    this.syncs = syncs;
     this.sparse = sparse;
     this.directory = DurableDirectories.create(directory);
     for (String name : list()) {
@@ -92,11 +96,11 @@ public final class FileDisk implements LogDisk {
             StandardOpenOption.WRITE);
     try {
       byte[] zeros = new byte[(int) Math.min(size, CHUNK)];
-      FileOfDisk file = new FileOfDisk(directory, channel, size);
+      FileOfDisk file = new FileOfDisk(directory, channel, size, syncs);
       for (long at = sparse ? size - 1 : 0; at < size; at += zeros.length) {
         file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
       }
-      channel.force(true);
+      force(channel);
       Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
       force();
       return file;
@@ -121,7 +125,7 @@ public final class FileDisk implements LogDisk {
     FileChannel channel =
         FileChannel.open(
             directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
-    return new FileOfDisk(directory, channel, channel.size());
+    return new FileOfDisk(directory, channel, channel.size(), syncs);
   }
 
   @Override
@@ -158,8 +162,9 @@ public final class FileDisk implements LogDisk {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE)) {
-        new FileOfDisk(directory, channel, content.length).write(0, content, 0, content.length);
-        channel.force(true);
+        new FileOfDisk(directory, channel, content.length, syncs)
+            .write(0, content, 0, content.length);
+        force(channel);
       }
       Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException failure) {
@@ -171,7 +176,15 @@ public final class FileDisk implements LogDisk {
 
   @Override
   public void force() throws IOException {
-    DurableDirectories.force(directory);
+    if (syncs) {
+      DurableDirectories.force(directory);
+    }
+  }
+
+  private void force(FileChannel file) throws IOException {
+    if (syncs) {
+      file.force(true);
+    }
   }
 
   @Override
@@ -184,8 +197,10 @@ public final class FileDisk implements LogDisk {
     private final Path directory;
     private final FileChannel channel;
     private final long size;
+    private final boolean syncs;
 
-    FileOfDisk(Path directory, FileChannel channel, long size) {
+    FileOfDisk(Path directory, FileChannel channel, long size, boolean syncs) {
+      this.syncs = syncs;
       this.directory = directory;
       this.channel = channel;
       this.size = size;
@@ -228,7 +243,9 @@ public final class FileDisk implements LogDisk {
     @Override
     public void force() throws IOException {
       try {
-        channel.force(false);
+        if (syncs) {
+          channel.force(false);
+        }
       } catch (IOException failure) {
         throw DiskFullDetector.asDiskFull(failure, directory, 1);
       }

@@ -10,16 +10,23 @@ import java.util.function.IntConsumer;
  *
  * @param isGuest whether the JVM is another program's. A guest sets no system property, ignores the
  *     environment, and takes disk space only as it needs it
+ * @param isTemporary whether its data are deleted with that program, so that its log needs no sync
  * @param heapBytes the heap from which its limits and caches follow
  * @param exit ends the node after the command {@code shutdown}, with an exit code; does not block
  * @param halt ends the node at once after a fault; called on any of its threads
  */
-public record Hosting(boolean isGuest, long heapBytes, IntConsumer exit, Consumer<Throwable> halt) {
+public record Hosting(
+    boolean isGuest,
+    boolean isTemporary,
+    long heapBytes,
+    IntConsumer exit,
+    Consumer<Throwable> halt) {
   private static final int FAULT_EXIT = 14;
 
   /** The node has the JVM to itself, and ends with it. */
   public static final Hosting OWN_JVM =
       new Hosting(
+          false,
           false,
           Runtime.getRuntime().maxMemory(),
           code -> Thread.ofPlatform().name("exit").start(() -> System.exit(code)),

@@ -273,7 +273,7 @@ public final class NodeProcess implements AutoCloseable {
     Path scratch = directory.part("scratch");
     RocksLibrary.load(scratch);
     return new NodePorts(
-        new FileDisk(directory.part("oplog"), hosting.isGuest()),
+        new FileDisk(directory.part("oplog"), hosting.isGuest(), !hosting.isTemporary()),
         new DirectoryStores(directory, options, hosting),
         () -> new FileSpill(scratch),
         new SystemClock(),
