@@ -6,12 +6,8 @@ import io.netty.util.internal.PlatformDependent;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.server.config.MemoryPlan;
-import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Measures the memory that this process uses. */
@@ -23,10 +19,11 @@ final class ProcessMemory {
   /** The section {@code mem} of {@code serverStatus}, in MiB. */
   static Doc summary() {
     Runtime runtime = Runtime.getRuntime();
+    ProcessSize.Bytes size = ProcessSize.OWN.measure();
     return new DocWriter()
         .put("bits", 64)
-        .put("resident", (int) (statusBytes("VmRSS") >> 20))
-        .put("virtual", (int) (statusBytes("VmSize") >> 20))
+        .put("resident", (int) (size.resident() >> 20))
+        .put("virtual", (int) (size.virtual() >> 20))
         .put("heapUsed", (int) ((runtime.totalMemory() - runtime.freeMemory()) >> 20))
         .put("heapMax", (int) (runtime.maxMemory() >> 20))
         .put("supported", true)
@@ -39,7 +36,7 @@ final class ProcessMemory {
     long planned = MemoryPlan.ofProcess().totalMegabytes() << 20;
     return new DocWriter()
         .open("resident")
-        .put("usedBytes", statusBytes("RssAnon", "RssShmem"))
+        .put("usedBytes", ProcessSize.OWN.measure().anonymous())
         .put("limitBytes", planned > 0 ? planned : MachineMemory.totalBytes())
         .close()
         .open("heap")
@@ -60,18 +57,6 @@ final class ProcessMemory {
             .filter(pool -> pool.getName().equals("direct"))
             .mapToLong(BufferPoolMXBean::getMemoryUsed)
             .sum();
-  }
-
-  /** The sum of these figures of Linux; 0 on other systems. */
-  private static long statusBytes(String... figures) {
-    try {
-      return Files.readAllLines(Path.of("/proc/self/status")).stream()
-          .filter(line -> List.of(figures).contains(line.split(":", 2)[0]))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
-          .sum();
-    } catch (IOException notThisSystem) {
-      return 0;
-    }
   }
 
   /** Begins to count the bytes that the calling thread allocates. */
