@@ -103,6 +103,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
           Response.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "nothing can be changed here")
               .with("Allow", "GET, HEAD"));
     }
+    int hosts = request.headers().getAll("Host").size();
+    if (hosts > 1 || (hosts == 0 && !request.protocolVersion().equals(HttpVersion.HTTP_1_0))) {
+      return last(Response.text(HttpResponseStatus.BAD_REQUEST, "a request needs one Host header"));
+    }
     return answers.apply(parsed.get());
   }
 

@@ -9,6 +9,10 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /** An answer that browsers must not store, and that may not load from or into other sites. */
 public final class Response {
@@ -16,6 +20,11 @@ public final class Response {
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'";
+
+  /** The form of RFC 9110, which unlike that of RFC 1123 has two digits for every day. */
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
+          .withZone(ZoneOffset.UTC);
 
   private final FullHttpResponse message;
   private long delayMillis;
@@ -60,6 +69,7 @@ public final class Response {
   }
 
   FullHttpResponse message(boolean withBody, boolean keepAlive) {
+    message.headers().set("Date", DATE.format(Instant.now()));
     HttpUtil.setKeepAlive(message, keepAlive);
     return withBody ? message : message.replace(Unpooled.EMPTY_BUFFER);
   }

@@ -58,7 +58,7 @@ final class HttpListenerTest {
       stalled
           .getLast()
           .getOutputStream()
-          .write((i % 2 == 0 ? "GET /met" : "GET / HTTP/1.1\r\n\r\n").getBytes(UTF_8));
+          .write((i % 2 == 0 ? "GET /met" : "GET / HTTP/1.1\r\nHost: a\r\n\r\n").getBytes(UTF_8));
     }
     assertThat(RawHttp.get(PLAIN, port, "/live").body()).isEqualTo("live\n");
     assertThat(RawHttp.get(PLAIN, port, "/ready").status()).isEqualTo(503);
@@ -71,8 +71,23 @@ final class HttpListenerTest {
     assertThat(RawHttp.send(PLAIN, port, "nonsense\r\n\r\n").status()).isEqualTo(400);
     assertThat(RawHttp.get(PLAIN, port, "/%zz").status()).isEqualTo(400);
     assertThat(RawHttp.send(PLAIN, port, "HEAD /live HTTP/1.0\r\n\r\n").body()).isEmpty();
-    assertThat(RawHttp.send(PLAIN, port, "GET /live HTTP/1.1\r\n\r\n".repeat(3)).body())
+    assertThat(RawHttp.send(PLAIN, port, "GET /live HTTP/1.1\r\nHost: a\r\n\r\n".repeat(3)).body())
         .isEqualTo("live\n");
+  }
+
+  @Test
+  void aRequestOfVersion11NeedsOneHost() throws IOException {
+    assertThat(RawHttp.send(PLAIN, port, "GET /live HTTP/1.1\r\n\r\n").status()).isEqualTo(400);
+    assertThat(RawHttp.get(PLAIN, port, "/live", "Host: a", "Host: b").status()).isEqualTo(400);
+    assertThat(RawHttp.send(PLAIN, port, "GET /live HTTP/1.0\r\n\r\n").status()).isEqualTo(200);
+  }
+
+  @Test
+  void everyAnswerHasADate() throws IOException {
+    for (String path : List.of("/live", "/%zz")) {
+      assertThat(RawHttp.get(PLAIN, port, path).head())
+          .containsPattern("\nDate: \\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT");
+    }
   }
 
   @Test
