@@ -20,14 +20,18 @@ import java.util.stream.Stream;
 
 /** Why a step of a move has failed, and whether that passes by itself. */
 public final class Failure extends RuntimeException {
-  /** Servers' codes: the network, elections, lost cursors, conflicts and overload. */
+  /**
+   * Servers' codes: the network, elections, lost cursors, conflicts, overload, and an unlucky
+   * sample.
+   */
   private static final Set<Integer> PASSING =
       Stream.of(
               List.of(6, 7, 50, 89, 202, 262, 9001),
               List.of(64, 91, 133, 134, 189, 211, 10107, 11600, 11602, 13388, 13435, 13436),
               List.of(43, 136, 175, 234, 237, 361, 11601),
               List.of(24, 46, 112, 117, 225, 239, 246, 251, 276, 12586, 12587),
-              List.of(146, 365, 462))
+              List.of(146, 365, 462),
+              List.of(28799))
           .flatMap(List::stream)
           .collect(Collectors.toSet());
 
