@@ -6,6 +6,7 @@ import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.commons.csv.CSVPrinter;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -16,6 +17,7 @@ final class CsvSink implements DocumentSink {
   private final CSVPrinter printer;
   private final List<String> names;
   private final boolean isRaw;
+  private long markedCells;
 
   /**
    * Writes the header.
@@ -26,7 +28,18 @@ final class CsvSink implements DocumentSink {
     this.printer = new CSVPrinter(out, CsvSource.FORMAT);
     this.names = names;
     this.isRaw = isRaw;
-    printer.printRecord(isRaw ? names : names.stream().map(TextMark::addToName).toList());
+    printer.printRecord(names.stream().map(name -> marked(name, TextMark::addToName)).toList());
+  }
+
+  private String marked(String text, UnaryOperator<String> mark) {
+    String cell = isRaw ? text : mark.apply(text);
+    markedCells += cell.length() > text.length() ? 1 : 0;
+    return cell;
+  }
+
+  /** How many cells have got a {@link TextMark}, those of the header included. */
+  long markedCells() {
+    return markedCells;
   }
 
   @Override
@@ -35,7 +48,7 @@ final class CsvSink implements DocumentSink {
     for (String name : names) {
       BsonValue value = find(document, name);
       String cell = CellValue.write(value);
-      cells.add(!isRaw && cell != null && CellValue.isText(value) ? TextMark.add(cell) : cell);
+      cells.add(cell != null && CellValue.isText(value) ? marked(cell, TextMark::add) : cell);
     }
     printer.printRecord(cells);
   }

@@ -102,15 +102,21 @@ public final class ExportCommand implements Callable<Integer> {
     AtomicLong exported = new AtomicLong();
     long expected =
         filter.isEmpty() ? collection.estimatedDocumentCount() : collection.countDocuments(filter);
+    long marked;
     try (OutputFile output = OutputFile.create(file);
         Progress progress = progress(expected, exported)) {
       IfInterrupted telling =
           new IfInterrupted(() -> tellInterrupted(output, progress, exported.get()));
       try {
-        write(collection, filter, output, exported, progress);
+        marked = write(collection, filter, output, exported, progress);
       } finally {
         telling.cancel();
       }
+    }
+    if (marked > 0) {
+      System.err.println(
+          Plural.of(marked, "cell")
+              + " marked with a leading ' as text for spreadsheets; --raw turns that off");
     }
     System.err.printf(
         Locale.ROOT,
@@ -122,7 +128,8 @@ public final class ExportCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void write(
+  /** Returns how many cells have got a {@link TextMark}. */
+  private long write(
       TapCollection<RawBsonDocument> collection,
       BsonDocument filter,
       OutputFile output,
@@ -140,6 +147,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
     sink.finish();
     output.complete();
+    return sink instanceof CsvSink table ? table.markedCells() : 0;
   }
 
   private static void tellInterrupted(OutputFile output, Progress progress, long exported) {

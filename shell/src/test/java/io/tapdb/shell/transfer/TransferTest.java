@@ -219,11 +219,11 @@ class TransferTest {
     client.database().collection(name, new BsonDocumentCodec()).insertMany(documents);
     Path table = directory.resolve("texts.csv");
 
-    transfer("export", name, table);
+    assertThat(transfer("export", name, table).err()).contains("7 cells marked", "--raw turns");
     assertThat(transfer("import", name + "Copy", table).code()).isZero();
     assertThat(contents(name + "Copy")).isEqualTo(contents(name));
 
-    transfer("export", name, table, "--raw");
+    assertThat(transfer("export", name, table, "--raw").err()).doesNotContain("marked");
     assertThat(Files.readString(table)).doesNotContain("'");
     assertThat(transfer("import", name + "Raw", table, "--raw", "--text", "t").code()).isZero();
     assertThat(contents(name + "Raw")).isEqualTo(contents(name));
