@@ -7,6 +7,8 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.auth.account.BuiltinRoles;
+import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Privilege;
 import io.tapdb.replica.identity.Resource;
@@ -77,6 +79,11 @@ public record AccessCheck(Identity identity, String database, Doc command)
           case DATABASE -> Resource.database(database);
           case CLUSTER -> Resource.CLUSTER;
         });
+  }
+
+  @Override
+  public String advice(Action action, Resource resource) {
+    return BuiltinRoles.advice(action, resource);
   }
 
   @Override

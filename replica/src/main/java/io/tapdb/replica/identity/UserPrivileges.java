@@ -15,6 +15,11 @@ public interface UserPrivileges {
    */
   TapdbException refusal(String why);
 
+  /** What a refusal adds about how to get that privilege. */
+  default String advice(Action action, Resource resource) {
+    return "";
+  }
+
   /** Whether the user has that privilege. */
   default boolean has(Action action, Resource resource) {
     return action == Action.INTERNAL ? identity().isMember() : identity().allows(action, resource);
@@ -23,7 +28,7 @@ public interface UserPrivileges {
   /** Throws the {@link #refusal} unless the user has that privilege. */
   default void need(Action action, Resource resource) {
     if (!has(action, resource)) {
-      throw refusal("lacks the action " + action + " on " + resource);
+      throw refusal("lacks the action " + action + " on " + resource + advice(action, resource));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.auth.account.Account;
+import io.tapdb.replica.auth.account.BuiltinRoles;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Author;
 import io.tapdb.replica.identity.Identity;
@@ -22,6 +23,11 @@ import java.util.function.Consumer;
  */
 public record Authors(AccessSettings settings, UserDirectoryCache users) {
   private record OfAuthor(Identity identity) implements UserPrivileges {
+    @Override
+    public String advice(Action action, Resource resource) {
+      return BuiltinRoles.advice(action, resource);
+    }
+
     @Override
     public TapdbException refusal(String why) {
       return Authors.refusal(identity.name(), why);

@@ -85,7 +85,29 @@ public final class BuiltinRoles {
                   database -> sum(readWrite(database), dbAdmin(database), userAdmin(database))));
   private static final Map<String, Grants> IN_ADMIN = inAdmin();
 
+  /** The roles that a refusal may name, from the least to the most powerful. */
+  private static final List<String> ADVISED =
+      List.of(
+          ("read readWrite dbAdmin userAdmin clusterMonitor readAnyDatabase backup hostManager"
+                  + " clusterManager readWriteAnyDatabase dbAdminAnyDatabase userAdminAnyDatabase"
+                  + " restore clusterAdmin root")
+              .split(" ", -1));
+
   private BuiltinRoles() {}
+
+  /** Continues a refusal with the least role that has the missing privilege; empty if none has. */
+  public static String advice(Action action, Resource resource) {
+    return ADVISED.stream()
+        .filter(name -> IN_ADMIN.containsKey(name) || !resource.database().isEmpty())
+        .map(
+            name ->
+                new QualifiedName(
+                    name, IN_ADMIN.containsKey(name) ? AccountFields.ADMIN : resource.database()))
+        .filter(role -> has(role) && find(role).grants().allows(action, resource))
+        .findFirst()
+        .map(role -> "; the role " + role + " has it")
+        .orElse("");
+  }
 
   /** Whether the role is built in. */
   public static boolean has(QualifiedName role) {

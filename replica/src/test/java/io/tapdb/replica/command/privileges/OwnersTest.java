@@ -63,7 +63,7 @@ class OwnersTest {
             ann.ok(
                 "shop", "{aggregate: 'a', pipeline: [{$unionWith: 'b'}], cursor: {batchSize: 1}}"));
     ann.nowHas("find shop.a");
-    assertThat(ann.refused("shop", more(cursor, "comment: 1"))).endsWith("find on shop.b");
+    assertThat(ann.refused("shop", more(cursor, "comment: 1"))).contains("find on shop.b;");
     ann.nowHas("find shop.a", "find shop.b");
     ann.ok("shop", more(cursor, "comment: 1"));
     ann.nowHas();

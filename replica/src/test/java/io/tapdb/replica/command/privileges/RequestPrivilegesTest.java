@@ -59,7 +59,8 @@ class RequestPrivilegesTest {
     for (Row row : rows()) {
       for (String missing : row.needs()) {
         List<String> rest = row.needs().stream().filter(each -> !each.equals(missing)).toList();
-        assertThat(with(rest).refused(row.database(), row.request()))
+        String refusal = with(rest).refused(row.database(), row.request());
+        assertThat(refusal.replaceFirst("; the role \\S+ has it$", ""))
             .endsWith(
                 "u@admin lacks the action "
                     + Caller.action(missing)
@@ -69,6 +70,12 @@ class RequestPrivilegesTest {
       Pending allowed = with(row.needs()).begin(row.database(), row.request());
       assertThat(Caller.code(allowed.reply())).as("%s: %s", row, allowed.reply()).isNotEqualTo(13);
     }
+  }
+
+  @Test
+  void aRefusalNamesARoleToAskFor() {
+    assertThat(with(List.of()).refused("admin", "{replSetGetStatus: 1}"))
+        .endsWith("replSetGetStatus on the cluster; the role clusterMonitor@admin has it");
   }
 
   /** With {@code help} a request is checked as ever, but does not run. */
@@ -135,7 +142,7 @@ class RequestPrivilegesTest {
   void aRenameOrAHalfChangedViewDoesNotMakeDocumentsReadable() {
     Caller user = with(List.of("renameCollectionSameDB shop", "collMod shop", "find shop.open"));
     assertThat(user.refused("admin", "{renameCollection: 'shop.secret', to: 'shop.open'}"))
-        .endsWith("find on shop.secret");
+        .contains("find on shop.secret;");
     assertThat(Caller.code(user.run("shop", "{collMod: 'open', pipeline: []}"))).isEqualTo(72);
   }
 
