@@ -16,6 +16,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,7 +96,8 @@ public final class Job {
 
   /**
    * The document to store for a job that a client writes. A day is stored as its midnight in UTC,
-   * as {@code ISODate("2030-12-31")} has it; any other time stands for its day in the job's zone.
+   * as {@code ISODate("2030-12-31")} has it; any other time stands for its day in the job's zone,
+   * and a text such as {@code "2030-12-31"} for that day.
    *
    * @param before the stored job, whose dates keep their meaning; null for a new one
    */
@@ -104,6 +106,9 @@ public final class Job {
     Doc job = written;
     for (String field : List.of("from", "until")) {
       Value given = job.get(field);
+      if (given.isString()) {
+        job = with(job, field, dayOfText(written, field));
+      }
       boolean isKept = before != null && given.sameBytes(before.get(field));
       if (given.type() == BsonTypes.DATE && given.int64() % DAY_MILLIS != 0 && !isKept) {
         LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(given.int64()), zone);
@@ -115,6 +120,15 @@ public final class Job {
       }
     }
     return job;
+  }
+
+  private static Value dayOfText(Doc job, String field) {
+    try {
+      long day = LocalDate.parse(job.get(field).string()).toEpochDay();
+      return Value.date(Math.clamp(day, -MAX_DAYS, MAX_DAYS) * DAY_MILLIS);
+    } catch (DateTimeParseException noDay) {
+      throw Fields.of("job", job).bad(field, "must be a date, or a day such as '2030-12-31'");
+    }
   }
 
   /** A stored date means its day in UTC, whatever the job's zone is. */

@@ -130,6 +130,15 @@ class JobsTest {
   }
 
   @Test
+  void aDayMayBeATextAndIsStoredAsADate() {
+    schedule(
+        "at: '11:00', timezone: 'Asia/Seoul', from: '2096-01-01', until: '2096-02-29', " + RUN);
+
+    assertThat(job("nextRun")).contains("2096-01-01T02:00:00Z");
+    assertThat(job("until")).contains("2096-02-29T00:00:00Z");
+  }
+
+  @Test
   void aStoredTimeKeepsItsDayUntilItIsChanged() {
     String stored = "from: {$date: '2026-03-04T15:00:00Z'}";
     schedule("at: '11:00', timezone: 'Asia/Seoul', " + RUN);
@@ -230,6 +239,7 @@ class JobsTest {
           RUN                                                          | job.at
           at: '22:30', every: 'week', RUN                              | weekly
           at: '22:30', timezone: 'Nowhere', RUN                        | Nowhere
+          at: '22:30', until: '2097-02-29', RUN                        | a day such as
           at: '22:30', from: '2019', RUN                               | date
           at: '22:30', from: ISODate('2020-01-02'), until: ISODate('2020-01-01'), RUN | before
           at: '22:30', from: LAST, until: LAST, RUN                    | 9999
