@@ -54,10 +54,10 @@ public final class OperationRecord {
       return operation.database();
     }
     Value target = operation.command().get(first.equals("getMore") ? "collection" : first);
-    if (!target.isString() || target.length() > MAX_TARGET_BYTES || Secrets.isSecret(first)) {
+    if (!target.isString() || target.length() > MAX_TARGET_BYTES) {
       return operation.database() + ".$cmd";
     }
-    return (first.equals(RENAME) ? "" : operation.database() + ".") + Secrets.hide(target.string());
+    return CommandTargets.namespace(operation.database(), first, Secrets.hide(target.string()));
   }
 
   /**
