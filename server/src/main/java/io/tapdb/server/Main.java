@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server;
 
+import io.tapdb.proto.spelling.SpacedLists;
 import io.tapdb.proto.spelling.Spelling;
 import io.tapdb.server.config.MongodFlags;
 import java.security.Security;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -54,6 +58,14 @@ public final class Main {
     if (!(refused instanceof UnmatchedArgumentException unknown)) {
       return refused.getMessage();
     }
+    Optional<String> spaced =
+        SpacedLists.advice(
+            List.of(given),
+            unknown.getUnmatched().getFirst(),
+            option -> takesList(refused, option));
+    if (spaced.isPresent()) {
+      return spaced.get();
+    }
     String typed = unknown.getUnmatched().getFirst().split("=", 2)[0];
     String beginning = typed.substring(0, Math.min(typed.length(), 3));
     Set<String> options = refused.getCommandLine().getCommandSpec().optionsMap().keySet();
@@ -62,6 +74,11 @@ public final class Main {
                 typed, options.stream().filter(each -> each.startsWith(beginning)).toList())
             .map(meant -> "; did you mean " + meant + "?")
             .orElse("");
+  }
+
+  private static boolean takesList(ParameterException refused, String name) {
+    OptionSpec option = refused.getCommandLine().getCommandSpec().findOption(name);
+    return option != null && option.paramLabel().endsWith(",...");
   }
 
   private static boolean hasPassword(String[] arguments) {

@@ -103,6 +103,8 @@ class StartCommandTest {
             "0.0.0.0", "nobody can connect",
             "a,localhost", "other machines cannot reach localhost",
             "localhost:1,localhost:2", "does not name this node, whose --port is 27017",
+            "3", "not their number; tapdb cluster start --members N",
+            "a:1, b:2 c:3", "--members takes a list separated by commas, without spaces",
             "a,b --auth", "needs --keyFile");
     lines.forEach(
         (options, cause) -> {

@@ -5,6 +5,7 @@ import io.tapdb.proto.spelling.Spelling;
 import io.tapdb.shell.cli.Messages;
 import io.tapdb.shell.cli.MongoOptions;
 import io.tapdb.shell.cli.Secrets;
+import io.tapdb.shell.cli.SpacedList;
 import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.cluster.ClusterCommand;
 import io.tapdb.shell.console.ShellCommand;
@@ -81,7 +82,9 @@ public final class Main implements Runnable {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();
           System.err.println(
               "tapdb: "
-                  + Printable.line(Secrets.masked(reason(refused)))
+                  + Printable.line(
+                      Secrets.masked(
+                          SpacedList.advice(refused, given).orElseGet(() -> reason(refused))))
                   + "; see "
                   + tool
                   + " --help");

@@ -8,6 +8,7 @@ import io.tapdb.proto.spelling.Spelling;
 import io.tapdb.server.config.EmptyFlags;
 import io.tapdb.server.log.ServerLog;
 import io.tapdb.shell.cli.Secrets;
+import io.tapdb.shell.cli.SpacedList;
 import io.tapdb.tools.backup.BackupCommand;
 import io.tapdb.tools.backup.DirectoryDisk;
 import io.tapdb.tools.backup.RestoreCommand;
@@ -79,7 +80,13 @@ public final class Main {
         (refused, given) -> {
           String tool = refused.getCommandLine().getCommandSpec().qualifiedName();
           String reason = connects(List.of(given)) ? discreetReason(refused) : refused.getMessage();
-          line.getErr().println("tapdb: " + reason + "; see " + tool + " --help");
+          line.getErr()
+              .println(
+                  "tapdb: "
+                      + SpacedList.advice(refused, given).orElse(reason)
+                      + "; see "
+                      + tool
+                      + " --help");
           return CommandLine.ExitCode.USAGE;
         });
     line.setExecutionExceptionHandler(

@@ -25,6 +25,10 @@ public record MemberList(List<HostPort> hosts) {
    *     sentence that begins with the name of the option
    */
   public static MemberList parse(String text) {
+    require(
+        !text.strip().matches("\\d+"),
+        "takes the members' addresses, HOST:PORT separated by commas, not their number;"
+            + " tapdb cluster start --members N starts a set on this machine");
     List<HostPort> hosts = new ArrayList<>();
     for (String entry : text.split(",", -1)) {
       HostPort host = HostPort.parse(entry.strip()).orElse(null);

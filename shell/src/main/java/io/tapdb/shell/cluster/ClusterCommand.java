@@ -138,6 +138,7 @@ public final class ClusterCommand implements Runnable {
       @Option(
               names = "--members",
               paramLabel = "N",
+              converter = MemberCount.class,
               description = "number of members, including the arbiter (default: 3)")
           Integer members,
       @Option(names = "--arbiter", description = "makes the last member an arbiter")

@@ -11,4 +11,12 @@ class MisspeltOptionsTest {
   void toolsNameTheOption() {
     assertThat(ToolRun.of("stat", "--cuont=3").err()).contains("did you mean --count?");
   }
+
+  @Test
+  void aListWithSpacesIsExplained() {
+    String uri = "tapdb://127.0.0.1:1/test";
+    assertThat(
+            ToolRun.of("export", uri, "--fields", "a,", "b,", "c", "d", "--collection", "c").err())
+        .contains("--fields takes a list separated by commas, without spaces");
+  }
 }

@@ -36,6 +36,8 @@ class ClusterCommandTest {
   void whatMakesNoSetIsRefused() {
     assertThat(cluster("start", "--members", "8").err()).contains("--members must be from 1 to 7");
     assertThat(cluster("start", "--members", "0").err()).contains("--members must be from 1 to 7");
+    assertThat(cluster("start", "--members", "a:1,b:2").err())
+        .contains("the number of its members, not 'a:1,b:2'; tapdb start --members takes a list");
     assertThat(cluster("start", "--members", "1", "--arbiter").err()).contains("--arbiter needs");
     assertThat(cluster("start", "--base-port", "65534").err()).contains("--base-port");
     assertThat(cluster("start", "--base-port", "0").code()).isEqualTo(2);

@@ -376,6 +376,8 @@ class BackupToolsTest {
         .contains("--full-speed does not go with --follow");
     assertThat(Tool.fails(2, "backup", uri, "--dir", data, "--folow"))
         .contains("did you mean --follow?");
+    assertThat(Tool.fails(2, "backup", uri, "--dir", data, "--fields", "a", "b"))
+        .contains("--fields takes a list separated by commas");
     assertThat(
             Tool.fails(2, "backup", "tapdb://me:se@cret@127.0.0.1:" + source.port(), "--dir", data))
         .contains("percent-encode")
