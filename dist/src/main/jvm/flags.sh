@@ -9,6 +9,9 @@ proc=/proc
 control_groups=/sys/fs/cgroup
 huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
 
+# More MiB than any limit; version 1 of control groups has a larger number in place of none.
+unlimited=$((1 << 40))
+
 # Calls a function with the directory of each control group of this process, up to the root: for a container or a
 # service, the limits may be set at any level. Version 1 has a tree for each controller.
 each_group() {
@@ -31,6 +34,27 @@ lower_memory() {
     read -r limit <"$1/$name" || continue
     [[ $limit != max ]] && ((limit / 1048576 < memory)) && memory=$((limit / 1048576))
   done
+  return 0
+}
+
+# Lowers free to the MiB that a control group has left. Cached files do not count, since the kernel drops them first.
+lower_free() {
+  local memory=$unlimited used name value prefix=''
+  lower_memory "$1"
+  ((memory < unlimited)) || return 0
+  if [[ -r $1/memory.current ]]; then
+    read -r used <"$1/memory.current"
+  elif [[ -r $1/memory.usage_in_bytes ]]; then
+    read -r used <"$1/memory.usage_in_bytes"
+    prefix=total_
+  fi
+  used=${used:-0}
+  if [[ -r $1/memory.stat ]]; then
+    while read -r name value; do
+      [[ $name == "${prefix}active_file" || $name == "${prefix}inactive_file" ]] && used=$((used - value))
+    done <"$1/memory.stat"
+  fi
+  ((memory - used / 1048576 < free)) && free=$((memory - used / 1048576))
   return 0
 }
 
@@ -65,7 +89,8 @@ measure_memory() {
 
 # Sets processors to the number that this process may use.
 count_processors() {
-  processors=$(nproc 2>/dev/null || sysctl -n hw.ncpu 2>/dev/null || echo 4)
+  # nproc would answer with these variables, which are meant for other programs
+  processors=$(unset OMP_NUM_THREADS OMP_THREAD_LIMIT && nproc 2>/dev/null || sysctl -n hw.ncpu 2>/dev/null || echo 4)
   each_group lower_processors
 }
 
@@ -141,12 +166,16 @@ migration_flags() {
   has_collector || flags+=(-XX:+UseSerialGC -XX:SurvivorRatio=3 -XX:MaxTenuringThreshold=15)
 }
 
-# Sets flags for a short-lived tool.
+# Sets flags for a short-lived tool. It may share a container with a node, and the kernel ends all processes of a
+# container that runs out of memory, so its heap is what is free there, less what a JVM needs beside it.
 tool_flags() {
+  local beside=224
+  local free=$((768 + beside))
+  each_group lower_free
   common_flags
   # the module flags of a node would disable the JVM's archived module graph
   ((java_version >= 24)) && flags+=(--illegal-native-access=allow)
-  with_heap 768
+  with_heap $((free - beside < 96 ? 96 : free - beside))
   has_collector || flags+=(-XX:+UseSerialGC)
   # libraries log nothing: the tools report failures themselves
   flags+=(-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=WARN)

@@ -161,9 +161,52 @@ class LauncherFlagsTest {
 
   @Test
   void theInitialHeapOfANodeDoesNotExceedTheLimitOfATool() throws Exception {
-    String script = "java_version=25; tool_flags; echo \"${flags[@]}\"";
+    String script = LARGE_MACHINE + "tool_flags; echo \"${flags[@]}\"";
     assertThat(run(script, Map.of()).getFirst()).contains("-Xmx768m");
     assertThat(run(script, Map.of("TAPDB_JAVA_OPTS", "-Xms1g")).getFirst()).doesNotContain("-Xmx");
+  }
+
+  private String toolFlags() throws Exception {
+    return run(LARGE_MACHINE + "tool_flags; echo \"${flags[@]}\"", Map.of()).getFirst();
+  }
+
+  @Test
+  void aToolTakesWhatItsControlGroupHasFree() throws Exception {
+    write("proc/self/cgroup", "0::/pod");
+    write("cgroup/pod/memory.max", "max");
+    write("cgroup/pod/memory.current", Long.toString(2000L << 20));
+    assertThat(toolFlags()).contains("-Xmx768m");
+    write("cgroup/pod/memory.max", Long.toString(2048L << 20));
+    assertThat(toolFlags()).contains("-Xmx96m");
+    write("cgroup/pod/memory.stat", "anon 5\nactive_file 104857600\ninactive_file 419430400");
+    assertThat(toolFlags()).contains("-Xmx324m");
+  }
+
+  @Test
+  void theFirstVersionOfControlGroupsTellsWhatIsFreeToo() throws Exception {
+    write("proc/self/cgroup", "9:memory:/pod");
+    write("cgroup/memory/memory.limit_in_bytes", "9223372036854771712");
+    write("cgroup/memory/pod/memory.limit_in_bytes", Long.toString(1024L << 20));
+    write("cgroup/memory/pod/memory.usage_in_bytes", Long.toString(600L << 20));
+    write("cgroup/memory/pod/memory.stat", "inactive_file 9999999\ntotal_inactive_file 104857600");
+    assertThat(toolFlags()).contains("-Xmx300m");
+  }
+
+  @Test
+  void theThreadsOfOtherProgramsAreNotTakenForProcessors() throws Exception {
+    String script =
+        "nproc() { echo ${OMP_NUM_THREADS:-${OMP_THREAD_LIMIT:-64}}; }; proc=$root;"
+            + " count_processors; echo $processors $OMP_NUM_THREADS";
+    assertThat(run(script, Map.of("OMP_NUM_THREADS", "1", "OMP_THREAD_LIMIT", "2")))
+        .containsExactly("64 1");
+  }
+
+  @Test
+  void aNodeWithALimitOfMemoryReturnsLargeBlocksToTheSystem() throws Exception {
+    String script =
+        "source $0/memory.sh; processors=2; with_wanted_memory --memoryMB 768;"
+            + " printenv MALLOC_MMAP_THRESHOLD_";
+    assertThat(run(script, Map.of("MALLOC_MMAP_THRESHOLD_", ""))).containsExactly("2097152");
   }
 
   /** Except for the heap size, and the reaction when the heap is full. */

@@ -55,6 +55,20 @@ class ChartTest {
   }
 
   @Test
+  void theNotesRunAShellInAPodOfItsOwn() throws Exception {
+    String notes = programs.helm("install --dry-run=client db", "replicas=3").succeeded();
+    String overrides = notes.replaceFirst("(?s).*--overrides='(.*?)'\n.*", "$1");
+    Manifest pod = Manifest.parse(overrides).at("0");
+
+    assertThat(notes).contains("kubectl -n shop run db-tapdb-shell -it").doesNotContain("exec -it");
+    assertThat(pod.text("metadata/labels")).doesNotContain("member");
+    assertThat(pod.text("spec/containers/0/command"))
+        .contains("shell", "tlsCAFile=/etc/tapdb/tls/");
+    assertThat(pod.text("spec/containers/0/volumeMounts")).contains("/etc/tapdb/tls");
+    assertThat(pod.text("spec/containers/0/tty")).isEqualTo("true");
+  }
+
+  @Test
   void anotherNumberOfReplicasRestartsNoMember() throws Exception {
     Manifest three = programs.render("replicas=3").where("kind", "StatefulSet");
     Manifest five = programs.render("replicas=5").where("kind", "StatefulSet");
