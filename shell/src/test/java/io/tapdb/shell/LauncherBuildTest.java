@@ -57,11 +57,11 @@ class LauncherBuildTest {
       for each; do [[ $each == -Ddist.dir=* ]] && directory=${each#*=}; done
       echo '[INFO] Building TapDB dist 1.0 [1/1]'
       [[ -z ${ENDLESS:-} ]] || tail -f /dev/null
-      if [[ $* == *'-pl embedded'* ]]; then
+      if [[ $* == *embedded' -am'* ]]; then
         mkdir -p embedded/target
         flock -n target/dist/lock true && lock=free || lock=held
         echo "built while the lock was $lock" >embedded/target/tapdb-embedded-1.0.jar
-        exit
+        [[ $* == *'-pl dist'* ]] || exit 0
       fi
       mkdir "$directory/lib"
       echo @lib@/a.jar >"$directory/node.classpath"
@@ -193,6 +193,40 @@ class LauncherBuildTest {
     assertThat(run().out()).isEqualTo("built while the lock was held");
     Files.writeString(root.resolve("embedded/target/tapdb-embedded-1.0.jar"), "of another build");
     assertThat(run()).isEqualTo(new Run(0, "built while the lock was held", ""));
+  }
+
+  @Test
+  void packagingBuildsOnceAndLeavesRecordingToTheNextCommand() throws Exception {
+    arguments = List.of("package");
+    assertThat(run().err()).containsOnlyOnce("[1/1]").doesNotContain("recording");
+
+    arguments = List.of("shell");
+    Run first = run();
+
+    assertThat(first.err()).contains("recording which classes").doesNotContain("[1/1]");
+    assertThat(first.out()).contains("-XX:SharedArchiveFile=");
+    assertThat(run().err()).isEmpty();
+  }
+
+  @Test
+  void theLibraryIsAddedToABuildThatLacksIt() throws Exception {
+    run();
+    arguments = List.of("package");
+
+    assertThat(run().out()).startsWith("built while");
+  }
+
+  @Test
+  void findsTheJdksOfAMac() throws Exception {
+    // the system's own Java may be on the path
+    program(path.resolve("javac"), "#!/bin/bash\n");
+    Path own = Files.createDirectories(path.resolve("Library/Java/JavaVirtualMachines/a/Contents"));
+    Files.createSymbolicLink(own.resolve("Home"), java);
+    assertThat(run("JAVA_HOME=", "HOME=" + path).err()).contains("built in");
+
+    changeSources();
+    program(path.resolve("java_home"), "#!/bin/bash\necho '" + java + "'\n");
+    assertThat(run("JAVA_HOME=").err()).contains("built in");
   }
 
   @Test

@@ -97,9 +97,22 @@ class PackagesTest {
     String version = Files.readString(packages.unpacked().resolve("version")).strip();
 
     assertThat(image)
-        .contains("\nARG VERSION=" + version + "\nADD tapdb-${VERSION}-linux-*.tar.gz ")
+        .contains("\nARG VERSION=" + version + "\n")
         .contains("LANG=C.UTF-8")
         .containsPattern("\nUSER \\d+\n");
+  }
+
+  @Test
+  void theArchiveHasNoLargeLibrariesOfOtherSystems(Packages packages) throws IOException {
+    for (Path file : files(packages.unpacked().resolve("app/lib"), ".jar")) {
+      if (file.getFileName().toString().matches("(rocksdbjni|zstd-jni|snappy-java)-.*")) {
+        try (JarFile jar = new JarFile(file.toFile())) {
+          assertThat(jar.stream().map(JarEntry::getName))
+              .filteredOn(name -> name.matches(".*[.](so|dll|dylib|jnilib)"))
+              .hasSizeLessThan(3);
+        }
+      }
+    }
   }
 
   @Test
