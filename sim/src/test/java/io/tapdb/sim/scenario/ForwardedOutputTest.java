@@ -257,6 +257,36 @@ class ForwardedOutputTest {
   }
 
   @Test
+  void aLateRefusalOfTheFormerPrimaryDoesNotLimitTheTimeOnTheNext() {
+    TestMember next =
+        set.members().stream()
+            .filter(each -> each != primary && each != secondary)
+            .findAny()
+            .orElseThrow();
+    delay(primary, 1500, ", errorCode: 10107");
+    delay(next, 5000, "");
+    secondary.ok("admin", "{replSetFreeze: 600}");
+    Pending pending = begin("writer", COUNTING, "");
+    set.advance(50);
+    next.ok("admin", "{replSetStepUp: 1}");
+
+    assertThat(code(await(pending))).isZero();
+    assertThat(set.sent(secondary, COMMAND)).isEqualTo(2);
+    assertThat(copy()).hasSize(2).allMatch(each -> each.contains("\"n\": 1"));
+  }
+
+  private static void delay(TestMember member, int millis, String more) {
+    member.ok(
+        "admin",
+        "{configureFailPoint: 'failCommand', mode: {times: 1}, data: {failCommands:"
+            + " ['_forwardedAggregate'], failInternalCommands: true, blockConnection: true,"
+            + " blockTimeMS: "
+            + millis
+            + more
+            + "}}");
+  }
+
+  @Test
   void withoutAPrimaryItGivesUp() {
     set.isolate(secondary, true);
     set.until(() -> secondary.node().membership().view().primary().isEmpty(), 60_000);

@@ -86,6 +86,7 @@ final class Forwarding implements Peers.ReplyListener {
     }
     if (known != null) {
       primary = known;
+      endingMillis = 0;
       operation.message("forwarded to the primary " + known);
       node.peers().call(known, message(), CALL_MILLIS, this);
     }
