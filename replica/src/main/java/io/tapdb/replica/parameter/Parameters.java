@@ -181,6 +181,10 @@ public final class Parameters {
               version -> Value.of(new DocWriter(32).put("version", version).build()),
               "the command setFeatureCompatibilityVersion"));
 
+  /** Lowers the number of clients' connections that memory and open files allow. */
+  public final Parameter<Long> maxIncomingConnections =
+      add(Parameter.startNumber("maxIncomingConnections", 1_000_000, 1, Integer.MAX_VALUE));
+
   public final Parameter<MirrorParameters> mirrorReads = add(MirrorParameter.of("mirrorReads"));
   public final Parameter<Long> mirrorReadsMaxConnPoolSize =
       add(Parameter.startNumber("mirrorReadsMaxConnPoolSize", 4, 1, 1000));

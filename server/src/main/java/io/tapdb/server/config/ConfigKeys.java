@@ -15,6 +15,7 @@ final class ConfigKeys {
   private static final String AUDIT_FILTER = "auditLog.filter";
   private static final String PROFILE_FILTER = "operationProfiling.filter";
   private static final String PROFILING_MODE = "operationProfiling.mode";
+  private static final String MAX_CONNECTIONS = "net.maxIncomingConnections";
   static final String LOG_ROTATE = "systemLog.logRotate";
   static final String MEMBERS = "replication.members";
   static final String BIND_IP = "net.bindIp";
@@ -30,6 +31,7 @@ final class ConfigKeys {
           Map.entry("storage.syncPeriodSecs", PARAMETER + "syncdelay"),
           Map.entry("processManagement.memoryMB", "memoryMB"),
           Map.entry("net.port", "port"),
+          Map.entry(MAX_CONNECTIONS, PARAMETER + "maxIncomingConnections"),
           Map.entry(BIND_IP, "bind_ip"),
           Map.entry("replication.replSetName", "replSet"),
           Map.entry(MEMBERS, "members"),
@@ -100,6 +102,9 @@ final class ConfigKeys {
     }
     if (key.equals(PROFILING_MODE)) {
       return ValueKind.PROFILING;
+    }
+    if (key.equals(MAX_CONNECTIONS)) {
+      return ValueKind.NUMBER;
     }
     boolean isFlag = FLAGS.contains(key) || (security != null && security.isFlag());
     return isFlag ? ValueKind.FLAG : IgnoredKeys.kind(key).orElse(ValueKind.TEXT);

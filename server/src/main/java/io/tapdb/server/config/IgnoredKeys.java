@@ -37,7 +37,7 @@ final class IgnoredKeys {
     add("", FLAG, "net.ipv6", "net.wireObjectCheck", "security.javascriptEnabled");
     add("", FLAG, "storage.directoryPerDB", "storage.indexBuildRetry");
     add("", FLAG, "systemLog.quiet", "systemLog.traceAllExceptions");
-    add("", NUMBER, "net.maxIncomingConnections", "storage.journal.commitIntervalMs");
+    add("", NUMBER, "storage.journal.commitIntervalMs");
     add("", TEXT, "net.serviceExecutor", "systemLog.syslogFacility", "systemLog.timeStampFormat");
     add("", FLAG, "systemLog.logAppend", "systemLog.cpu");
     add("", NUMBER, "net.listenBacklog", "net.reservedAdminThreads");

@@ -2,7 +2,10 @@
 package io.tapdb.server.process;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.replica.parameter.Parameter;
+import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.config.DataDirectory;
@@ -67,10 +70,20 @@ final class MachineShare {
     }
   }
 
-  static PortListener.Settings portSettings(Limits limits, OplogSettings oplog, NodeLog log) {
+  /** The limit that the heap and the operator set. The port is made before the node reads that. */
+  static int wantedConnections(ServerOptions options, Limits limits) {
+    Parameter<Long> max = new Parameters().maxIncomingConnections;
+    String given = options.parameters().get(max.name());
+    if (given != null) {
+      max.set(Value.of(given));
+    }
+    return Math.min(limits.connections(), max.get().intValue());
+  }
+
+  static PortListener.Settings portSettings(int wanted, OplogSettings oplog, NodeLog log) {
     OpenFiles files = OpenFiles.ofProcess();
-    int connections = files.connections(limits.connections(), oplog);
-    if (connections < Math.min(limits.connections(), MANY_CONNECTIONS)) {
+    int connections = files.connections(wanted, oplog);
+    if (connections < Math.min(wanted, MANY_CONNECTIONS)) {
       log.warn(
           NodeLog.Component.CONTROL,
           LOG_FEW_FILES,

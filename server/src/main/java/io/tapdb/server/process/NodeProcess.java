@@ -86,12 +86,13 @@ public final class NodeProcess implements AutoCloseable {
     this.log = log;
     this.boundPort = options.port();
     this.hosting = hosting;
-    this.directory = MachineShare.directory(options, addresses, log);
     Limits limits = Limits.ofHeap(hosting.heapBytes());
+    int connections = MachineShare.wantedConnections(options, limits);
+    this.directory = MachineShare.directory(options, addresses, log);
     this.workers =
         new NodeWorkers(limits.workers(), limits.workerQueue(), hosting.heapBytes(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
-    this.port = new PortListener(MachineShare.portSettings(limits, oplog, log));
+    this.port = new PortListener(MachineShare.portSettings(connections, oplog, log));
     this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
     this.process =
         new RealProcess(

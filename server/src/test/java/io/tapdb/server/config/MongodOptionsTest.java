@@ -43,7 +43,7 @@ final class MongodOptionsTest {
           --quiet | systemLog.quiet: true | 1
           --nounixsocket | net.unixDomainSocket.enabled: false | 1
           --wiredTigerIndexPrefixCompression=0 | storage.wiredTiger.indexConfig.prefixCompression: false | 1
-          --maxConns 10 | net.maxIncomingConnections: 10 | 1
+          --maxConns 10 | net.maxIncomingConnections: 10 | 0
           --logappend=false | systemLog.logAppend: false | 1
           --logappend | systemLog.logAppend: true | 0
           --journal | storage.journal.enabled: true | 0

@@ -116,6 +116,7 @@ class ParametersTest {
       minSnapshotHistoryWindowInSeconds | ALWAYS | 300 | 0 | -1
       mirrorReads | ALWAYS | {samplingRate: 0.01, maxTimeMS: 1000} \
       | {samplingRate: 0.5, maxTimeMS: 70} | {samplingRate: 2}
+      maxIncomingConnections | START | 1000000 | 500 | 0
       mirrorReadsMaxConnPoolSize | START | 4 | 8 | 0
       allowDiskUseByDefault | ALWAYS | true | false | 'maybe'
       notablescan | ALWAYS | false | true | 'maybe'
@@ -217,6 +218,19 @@ class ParametersTest {
             .isEqualTo(row.when() != When.NEVER);
         checkSetting(client, row);
       }
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void thePortHasTheLimitOfConnectionsThatWasGiven() throws Exception {
+    try (RunningServer node =
+            RunningServer.start(directory, Map.of("maxIncomingConnections", "7"));
+        RawClient client = node.client()) {
+      Doc connections = admin(client, "{serverStatus: 1}").get("connections").doc();
+
+      assertThat(connections.get("current").int32() + connections.get("available").int32())
+          .isEqualTo(7);
     }
   }
 
