@@ -47,6 +47,10 @@ public record HealthReport(List<Finding> problems, List<Finding> warnings, boole
       // the primary sees only the effect of that
       theirs.removeIf(each -> topic(each).equals(List.of("recovering", self)));
     }
+    if (problems.isEmpty() && theirs.size() == 1) {
+      // under load some write is always on its way to the secondaries
+      theirs.removeIf(each -> each.problem().equals("writesWaitForMembers"));
+    }
     List<Finding> all = new ArrayList<>(problems);
     all.addAll(0, theirs.stream().filter(WriteStop::isReportedBy).toList());
     all.addAll(theirs.stream().filter(each -> !WriteStop.isReportedBy(each)).toList());

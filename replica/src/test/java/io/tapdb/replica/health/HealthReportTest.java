@@ -34,6 +34,16 @@ final class HealthReportTest {
   }
 
   @Test
+  void writesOnTheirWayCountOnlyBesideAnotherProblem() {
+    String waiting = "{state: 'PRIMARY', problems: [{problem: 'writesWaitForMembers', text: 't'}";
+
+    assertThat(answered(WELL, waiting + "]}").problems()).isEmpty();
+    assertThat(answered(WELL, waiting + ", {problem: 'flowControl', text: 't'}]}").problems())
+        .extracting(Finding::problem)
+        .containsExactly("writesWaitForMembers", "flowControl");
+  }
+
+  @Test
   void whatBothSeeIsListedOnce() {
     Finding down = new Finding("memberDown", "mine", Json.parse("{host: 'c:1'}"));
     HealthReport report =
