@@ -44,11 +44,7 @@ final class Player implements AutoCloseable {
 
   /** Leaves nothing but the empty collections {@code c} and {@code d}. */
   void reset() {
-    if (!sessions.isEmpty()) {
-      client.require(
-          new BsonDocument("killSessions", new BsonArray(List.copyOf(sessions.values()))));
-      sessions.clear();
-    }
+    killSessions();
     closeStream();
     token = TOKEN;
     if (isProfiling) {
@@ -69,10 +65,22 @@ final class Player implements AutoCloseable {
     hasChangedCatalog = false;
   }
 
+  private void killSessions() {
+    if (!sessions.isEmpty()) {
+      client.require(
+          new BsonDocument("killSessions", new BsonArray(List.copyOf(sessions.values()))));
+      sessions.clear();
+    }
+  }
+
   /** The reply, with {@link Answers#RESULTS} for its cursor, and {@link Answers#STORED}. */
   BsonDocument play(BsonDocument command) {
     if (command.containsKey("getMore")) {
       return events();
+    }
+    if (isProfiling && Requests.defines(command)) {
+      // it would wait for a transaction whose end was shrunk away
+      killSessions();
     }
     BsonDocument filled =
         Values.rewritten(command, value -> value.equals(TOKEN) ? token : value).asDocument();

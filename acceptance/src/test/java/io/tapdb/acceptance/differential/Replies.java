@@ -74,9 +74,17 @@ record Replies(List<BsonDocument> script, BsonDocument mongod, BsonDocument tapd
   /** What shrinking keeps, and differences are grouped by. */
   String kind() {
     if (differAround()) {
-      return command().getFirstKey() + ": around the result";
+      return command().getFirstKey() + ": around the result, " + aroundOnly().differingFields();
     }
     return command().getFirstKey() + ": MongoDB " + outcome(mongod) + ", TapDB " + outcome(tapdb);
+  }
+
+  private List<String> differingFields() {
+    BsonDocument expected = Answers.of(command(), mongod);
+    BsonDocument found = Answers.of(command(), tapdb);
+    return expected.keySet().stream()
+        .filter(name -> !expected.get(name).equals(found.get(name)))
+        .toList();
   }
 
   private static String outcome(BsonDocument reply) {

@@ -27,6 +27,11 @@ final class SecondWriter implements AutoCloseable {
     return client.require(WRITE).getTimestamp("operationTime").getValue();
   }
 
+  /** Waits until everything that has been written is committed, and so shows in the oplog. */
+  void awaitCommit() {
+    client.require(WRITE.replace("w: 1, j: false", "w: 'majority'"));
+  }
+
   /** Runs a command; the writes have ended when this returns. */
   BsonDocument during(Supplier<BsonDocument> command) {
     AtomicBoolean goesOn = new AtomicBoolean(true);

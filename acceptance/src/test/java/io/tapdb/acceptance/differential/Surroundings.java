@@ -84,6 +84,8 @@ final class Surroundings implements AutoCloseable {
 
   /** The entries after that time that concern the database of the scripts. */
   private List<BsonDocument> logged(long after) {
+    // a request that fails need not have waited for its entries
+    other.awaitCommit();
     BsonDocument filter =
         BsonDocument.parse("{$or: [{ns: /^test\\./}, {'o.applyOps.ns': /^test\\./}]}")
             .append("ts", new BsonDocument("$gt", new BsonTimestamp(after)));
@@ -96,6 +98,9 @@ final class Surroundings implements AutoCloseable {
       BsonDocument command, BsonDocument reply, long before, List<BsonDocument> entries) {
     if (command.containsKey("autocommit") && !command.containsKey("commitTransaction")) {
       return "of a statement";
+    } else if (reply.containsKey("code")) {
+      // MongoDB may answer a request that it cannot parse with the time of an earlier one
+      return "of a failure";
     }
     long time = reply.getTimestamp("operationTime").getValue();
     long last = entries.isEmpty() ? before : entries.getLast().getTimestamp("ts").getValue();

@@ -154,6 +154,7 @@ class TimeSeriesDefinitionsTest {
     assertThat(show(node.ok("{dropIndexes: 'c', index: '*'}"), "nIndexesWas")).isEqualTo("2");
     assertThat(shown("{listIndexes: 'c'}")).isEqualTo("[]");
     assertThat(values("c")).isEqualTo("[1, 2, 3, 9]");
+    assertThat(show(node.ok("{drop: 'c'}"), "nIndexesWas")).isEqualTo("0");
   }
 
   @ParameterizedTest
