@@ -79,6 +79,13 @@ final class Expected {
         : USUAL_PORTS;
   }
 
+  /** Options for the nodes, so that no check waits a minute for expiry. */
+  List<String> options() {
+    return all.containsKey("laterWrites")
+        ? List.of("--setParameter", "ttlMonitorSleepSecs=1")
+        : List.of();
+  }
+
   /** The restores of the backup, each with {@code options} and the name of its inventory. */
   List<Document> moments() {
     return list("moments").stream().map(Expected::plain).toList();
@@ -185,7 +192,6 @@ final class Expected {
       for (BsonValue write : later.getArray("commands")) {
         checkCode(primary, write.asDocument().clone().append("code", new BsonInt32(0)));
       }
-      admin(primary, "{setParameter: 1, ttlMonitorSleepSecs: 1}");
       BsonDocument expires = later.getDocument("expires");
       TestCluster.await(
           "expiry",

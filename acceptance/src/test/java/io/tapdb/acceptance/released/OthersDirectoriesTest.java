@@ -106,6 +106,7 @@ class OthersDirectoriesTest {
     Map<Path, Integer> ports = new HashMap<>();
     expected.ports().forEach(port -> ports.put(directory.resolve("fixture" + ports.size()), port));
     List<String> options = new ArrayList<>(List.of("--replSet", "fixture"));
+    options.addAll(expected.options());
     try (RunningDirectories set = RunningDirectories.start(ports, options, "")) {
       // first, since the records of such old sessions expire a minute after the start
       expected.checkRetriedWrite(set.primary());
@@ -161,7 +162,10 @@ class OthersDirectoriesTest {
       Stream<String> restore = Stream.of("restore", "--dir", dir, "--dbpath", dbpath.toString());
       ToolRun run = ToolRun.of(Stream.concat(restore, choice.stream()).toArray(String[]::new));
       assertThat(run.code()).as("%s", run).isZero();
-      List<String> options = expected.root().isEmpty() ? List.of() : List.of("--auth");
+      List<String> options = new ArrayList<>(expected.options());
+      if (!expected.root().isEmpty()) {
+        options.add("--auth");
+      }
       try (RunningDirectories node =
           RunningDirectories.start(Map.of(dbpath, 0), options, expected.root())) {
         expected.checkInventory(node.primary(), name);
