@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * exceeded limit. It would exit if it ran out of memory, so the test succeeds if it keeps serving.
  */
 @Timeout(3600)
-@Tag("full")
+@Tag("release")
 class HeapTest {
   private static final String SMALL_HEAP = "256m";
   private static final int LARGEST = 16 << 20;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * set of real processes, which begins without access control, goes through the checks in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("full")
+@Tag("release")
 class MemberChecksTest {
   private static final String OLD_KEY = "theOldKeyOfTheSet";
   private static final String NEW_KEY = "theNewKeyOfTheSet";

@@ -35,7 +35,7 @@ class BackupPageTest {
   @TempDir private Path directory;
 
   @Test
-  @Tag("full")
+  @Tag("release")
   @Timeout(600)
   void theRecipesDoWhatTheySay() throws IOException, InterruptedException {
     String recipes = Files.readString(PAGE).split("\n## ", -1)[1];

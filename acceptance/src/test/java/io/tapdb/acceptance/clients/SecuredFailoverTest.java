@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: the official driver and TapDB's log in to a set with TLS, and notice nothing of a failover.
  * Method: both count up in documents while the primary is killed; any error fails the test.
  */
-@Tag("full")
+@Tag("release")
 class SecuredFailoverTest {
   private static final int WRITERS = 3;
   private static final int MORE = 50;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/nightly-sync} from a node in Shanghai to one in New York. */
-@Tag("full")
+@Tag("release")
 class NightlySyncTest {
   private static final Path EXAMPLE = Tools.ROOT.resolve("examples/nightly-sync");
   private static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");

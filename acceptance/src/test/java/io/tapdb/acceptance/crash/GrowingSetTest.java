@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * explains what to do about a member that has become too stale. Method: processes that are started
  * with and without a set name.
  */
-@Tag("full")
+@Tag("release")
 class GrowingSetTest {
   private static final int ILLEGAL_OPERATION = 20;
   private static final int MEGABYTE = 1 << 20;

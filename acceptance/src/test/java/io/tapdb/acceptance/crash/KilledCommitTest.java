@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Goal: a transaction whose commit is sent until it is answered is done once, wherever the primary
  * dies. Method: a debugger stops the primary on its way through the commit, and it is killed there.
  */
-@Tag("full")
+@Tag("release")
 class KilledCommitTest {
   private static final SetShape SHAPE =
       SetShape.of(3)

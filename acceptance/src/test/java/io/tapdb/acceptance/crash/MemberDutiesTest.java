@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: members follow their configuration: priority, hidden, delay. Method: four processes with
  * different roles; the preferred primary is killed and restarted.
  */
-@Tag("full")
+@Tag("release")
 class MemberDutiesTest {
   private static final int ORDINARY = 0;
   private static final int PREFERRED = 1;

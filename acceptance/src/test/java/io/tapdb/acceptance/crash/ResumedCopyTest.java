@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * killed after part of the data has been copied, under constant writes; the files of the killed
  * member are compared with the amount of data that it copies after the restart.
  */
-@Tag("full")
+@Tag("release")
 class ResumedCopyTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final int MEGABYTE = 1 << 20;

@@ -75,7 +75,7 @@ class GeneratedOverloadsTest {
    * running for longer than the usual election timeout.
    */
   @Test
-  @Tag("full")
+  @Tag("release")
   void aMinuteOfGeneratedRequestsHarmsNoMember() throws IOException {
     run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofMinutes(1), 12);
   }

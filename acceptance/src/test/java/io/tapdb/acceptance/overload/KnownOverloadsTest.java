@@ -59,7 +59,7 @@ class KnownOverloadsTest {
   }
 
   @TestFactory
-  @Tag("full")
+  @Tag("release")
   Stream<DynamicTest> whatEndedANodeIsServedOrRefused() throws IOException {
     start(SMALL_HEAP);
     return each(Overload.DEADLY.stream(), this::serve);

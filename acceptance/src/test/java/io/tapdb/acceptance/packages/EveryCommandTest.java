@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs every command, and every option that loads other code, from the archive with an empty
  * environment. The steps build on each other; most use one node with TLS and access control.
  */
-@Tag("full")
+@Tag("release")
 @ExtendWith(Packages.Shared.class)
 class EveryCommandTest {
   private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z]+)  ");

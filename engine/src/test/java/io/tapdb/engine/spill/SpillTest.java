@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: versions that may not be flushed do not need heap. Method: a process with a small heap
  * holds several times as many and reads among them; it ends without closing anything.
  */
-@Tag("full")
+@Tag("release")
 class SpillTest {
   @TempDir private Path directory;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real process with {@code --storageEngine memory}. */
 @Timeout(120)
-@Tag("full")
+@Tag("release")
 class MemoryEngineTest {
   private static final String[] MEMORY = {"--storageEngine", "memory", "--oplogSize", "990"};
 

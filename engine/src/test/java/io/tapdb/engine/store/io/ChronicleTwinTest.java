@@ -54,7 +54,7 @@ class ChronicleTwinTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void anyFlushesReadLikeASortedMap() {
     Seeds.forEach(25, ChronicleTwinTest::compare);
   }
@@ -154,7 +154,7 @@ class ChronicleTwinTest {
 
   /** Every value contains the number of its flush, so a reader detects a mix of two states. */
   @Test
-  @Tag("full")
+  @Tag("release")
   void readersSeeOneStateWhileOthersAreMade() throws Exception {
     try (ChronicleStableStore base =
             ChronicleStableStore.open(
