@@ -137,7 +137,7 @@ class PlantedTransactionBugsTest {
   @Test
   void indexesWithoutTheWritesOfATransactionAreFound() {
     assertFound(
-        2,
+        8,
         new TransactionRules() {
           @Override
           public boolean derivesAgain() {
