@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each benchmark in its shortest form. */
-@Tag("full")
+@Tag("release")
 class BenchTest {
   @TempDir private Path directory;
 

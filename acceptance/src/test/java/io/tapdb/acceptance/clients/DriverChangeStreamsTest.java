@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Goal: change streams of TapDB's driver show each change once although the primary is killed. */
 @ExtendWith(SharedSet.class)
-@Tag("full")
+@Tag("release")
 class DriverChangeStreamsTest {
   private static final int BEFORE = 200;
   private static final int CHANGES = 1000;

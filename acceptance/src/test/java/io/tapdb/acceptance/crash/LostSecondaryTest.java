@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and errors of those that do name the missing member. Method: three processes, one of which is
  * killed. The benchmark {@code replication} measures the throughput.
  */
-@Tag("full")
+@Tag("release")
 class LostSecondaryTest {
   private static final List<Integer> WITH_DATA = List.of(0, 1);
   private static final int WRITE_CONCERN_FAILED = 64;

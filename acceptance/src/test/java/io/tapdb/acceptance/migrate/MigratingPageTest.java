@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: the ways of docs/migrating.md work. Method: its shell blocks are typed as they stand, each
  * in a terminal of its own. The offline way needs MongoDB's tools.
  */
-@Tag("full")
+@Tag("release")
 class MigratingPageTest {
   private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/migrating.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: what users of change streams suffer from elsewhere does not happen here. Each test counts
  * events, threads or bytes; {@code perf/bench streams} measures the times.
  */
-@Tag("full")
+@Tag("release")
 class KnownStreamTroublesTest {
   private static final int MANY = 1000;
   private static final int FEW = 100;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools on a node with access control that accepts connections with and without TLS. */
-@Tag("full")
+@Tag("release")
 class LoginOptionsTest {
   private static final String PASSWORD = "p@ss:w/ord";
   private static final String WHO =

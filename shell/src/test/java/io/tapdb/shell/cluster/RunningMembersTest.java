@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster start} and {@code status} with members that are running already. */
-@Tag("full")
+@Tag("release")
 @Timeout(300)
 class RunningMembersTest {
   @TempDir private Path directory;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The session of links.md and the NATS table of migrating.md, typed into a real set of one. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(120)
-@Tag("full")
+@Tag("release")
 class LinksPageTest {
   private static final Path DOCS = Path.of(System.getProperty("tapdb.root"), "docs");
   private static final Pattern TYPED =

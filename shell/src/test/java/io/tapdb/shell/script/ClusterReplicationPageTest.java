@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Types the example, cluster-replication.md and the DolphinDB table of migrating.md. */
 @Timeout(900)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("full")
+@Tag("release")
 class ClusterReplicationPageTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
   private static final Pattern ROW =

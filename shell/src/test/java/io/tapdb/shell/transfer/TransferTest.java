@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("release")
 class TransferTest {
   /** Real documents, if they are in a directory next to the project. */
   private static final Path SAMPLES = Path.of(System.getProperty("tapdb.root"), "../shared/data");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Named readers go on in a set that is restored from a backup. */
-@Tag("full")
+@Tag("release")
 class RestoredReadersTest {
   @TempDir Path directory;
 

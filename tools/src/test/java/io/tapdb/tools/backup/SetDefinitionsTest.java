@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The definitions that only a set has: configuration, cluster parameters, concerns, switches. */
-@Tag("full")
+@Tag("release")
 class SetDefinitionsTest {
   private static final String NOTHING = "Nothing to change";
 
