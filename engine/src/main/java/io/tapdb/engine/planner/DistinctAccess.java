@@ -2,6 +2,7 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.document.aggregate.OnePerValue;
+import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.CoveredProjection;
 import io.tapdb.engine.plan.IndexScan;
@@ -39,7 +40,14 @@ final class DistinctAccess {
     if (choice.index().isMultikey(field) && !(elements && hasAllElements(choice, field))) {
       return null;
     }
-    int order = choice.orderFor(use.scope().spec().sort(), 0);
+    SortPattern sort = use.scope().spec().sort();
+    if (wanted.order() != null && sort != null) {
+      return null;
+    }
+    int order =
+        wanted.order() == null
+            ? choice.orderFor(sort, 0)
+            : choice.orderFor(wanted.order(), field + 1);
     if (order == 0 || choice.residual(use.scope()) != null) {
       return null;
     }
