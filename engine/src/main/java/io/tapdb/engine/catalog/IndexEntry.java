@@ -135,6 +135,14 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
   }
 
   /**
+   * Whether a document may have more than one array on the path of this field (also true if that is
+   * not known).
+   */
+  public boolean mayNestArrays(int field) {
+    return isMultikey(field);
+  }
+
+  /**
    * The index as one query sees it, such as a wildcard index for one path. Only for reading.
    *
    * @param seen the fields of its keys under other names
