@@ -2,71 +2,81 @@
 package io.tapdb.document.regex;
 
 /**
- * The literal prefix of an anchored pattern, from which index bounds are derived.
+ * The characters with which every match of a pattern begins. Index bounds are derived from those of
+ * an anchored pattern.
  *
- * @param text the prefix of every match, empty when there is none
- * @param complete whether every string with this prefix matches
+ * @param text empty when there are none
+ * @param anchored whether matches begin only at the start of the string
+ * @param complete whether these characters suffice for a match
  */
-record LiteralPrefix(String text, boolean complete) {
-  private static final LiteralPrefix NONE = new LiteralPrefix("", false);
-  private static final String META = "^$.[]|()?*+{}";
+record LiteralPrefix(String text, boolean anchored, boolean complete) {
+  static final LiteralPrefix NONE = new LiteralPrefix("", false, false);
 
-  static LiteralPrefix of(String pattern, String options) {
-    if (hasOtherSpellings(pattern, options)) {
-      return NONE;
+  /** Is told the items of a pattern in their order, however they are spelled. */
+  static final class Builder {
+    /** What has come after the prefix. */
+    private enum Rest {
+      NOTHING,
+      DOT,
+      DOT_STAR,
+      OTHER
     }
-    int start;
-    if (pattern.startsWith("\\A")) {
-      start = 2;
-    } else if (pattern.startsWith("^") && options.indexOf('m') < 0) {
-      start = 1;
-    } else {
-      return NONE;
-    }
-    return literal(pattern, start);
-  }
 
-  /** What every match of a pattern without an anchor begins with; empty if that is not known. */
-  static String ofMatches(String pattern, String options) {
-    return hasOtherSpellings(pattern, options) || pattern.contains("\\G")
-        ? ""
-        : literal(pattern, 0).text();
-  }
+    private static final int REPLACEMENT_CHARACTER = 0xfffd;
 
-  private static boolean hasOtherSpellings(String pattern, String options) {
-    return options.indexOf('i') >= 0 || options.indexOf('x') >= 0 || pattern.indexOf('|') >= 0;
-  }
+    private final StringBuilder text = new StringBuilder();
+    private Rest rest = Rest.NOTHING;
+    private int lastStart;
+    private boolean anchored;
+    private boolean hasAlternatives;
 
-  private static LiteralPrefix literal(String pattern, int start) {
-    StringBuilder text = new StringBuilder();
-    int last = 0;
-    int at = start;
-    while (at < pattern.length()) {
-      int c = pattern.codePointAt(at);
-      int next = at + Character.charCount(c);
-      if (c == '\\') {
-        if (next == pattern.length() || isWordCharacter(pattern.charAt(next))) {
-          // \Q...\E may be empty, and then a quantifier applies to the character before it
-          boolean quotes = pattern.startsWith("E", next) || pattern.startsWith("Q", next);
-          text.setLength(quotes ? last : text.length());
-          return new LiteralPrefix(text.toString(), false);
-        }
-        c = pattern.codePointAt(next);
-        next += Character.charCount(c);
-      } else if (META.indexOf(c) >= 0) {
-        // the character before may be optional, by this quantifier or by one after this comment
-        boolean optional = c == '*' || c == '?' || c == '{' || pattern.startsWith("(?#", at);
-        text.setLength(optional ? last : text.length());
-        return new LiteralPrefix(text.toString(), false);
+    /** An item that matches only at the start of the string. */
+    void anchor() {
+      if (rest == Rest.NOTHING && text.isEmpty()) {
+        anchored = true;
+      } else {
+        other();
       }
-      last = text.length();
-      text.appendCodePoint(c);
-      at = next;
     }
-    return new LiteralPrefix(text.toString(), true);
-  }
 
-  private static boolean isWordCharacter(char c) {
-    return c > 127 || Character.isLetterOrDigit(c);
+    /** An item that matches only this character. */
+    void literal(int codePoint) {
+      // prefixes are compared in UTF-8, where these two kinds do not have one spelling
+      boolean hasBytes =
+          Character.getType(codePoint) != Character.SURROGATE && codePoint != REPLACEMENT_CHARACTER;
+      if (rest == Rest.NOTHING && hasBytes) {
+        lastStart = text.length();
+        text.appendCodePoint(codePoint);
+      } else {
+        other();
+      }
+    }
+
+    void dot() {
+      rest = rest == Rest.NOTHING ? Rest.DOT : Rest.OTHER;
+    }
+
+    /** Any other item, or the start of a group. */
+    void other() {
+      rest = Rest.OTHER;
+    }
+
+    /** A quantifier of the last item, which begins with this sign. */
+    void quantifier(char sign, boolean allowsNone) {
+      if (rest == Rest.NOTHING && allowsNone) {
+        text.setLength(lastStart);
+      }
+      rest = rest == Rest.DOT && sign == '*' ? Rest.DOT_STAR : Rest.OTHER;
+    }
+
+    /** A bar outside of all groups. */
+    void alternative() {
+      hasAlternatives = true;
+    }
+
+    LiteralPrefix build() {
+      boolean complete = rest == Rest.NOTHING || rest == Rest.DOT_STAR;
+      return hasAlternatives ? NONE : new LiteralPrefix(text.toString(), anchored, complete);
+    }
   }
 }

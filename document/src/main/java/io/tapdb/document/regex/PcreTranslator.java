@@ -18,8 +18,9 @@ final class PcreTranslator {
    * @param movesStart whether {@code \K} resets the start of matches, which Java does not support;
    *     without it the pattern matches the same strings
    * @param skips the groups that stand for {@code (*SKIP)(*FAIL)}: a match with one is left out
+   * @param prefix what every match begins with
    */
-  record Translated(String java, boolean movesStart, List<Integer> skips) {}
+  record Translated(String java, boolean movesStart, List<Integer> skips, LiteralPrefix prefix) {}
 
   private static final Pattern COUNT = Pattern.compile("\\{[0-9]+(?:,[0-9]*)?\\}");
   private static final String SPACES = " \t\n\u000b\f\r\u0085\u200e\u200f\u2028\u2029";
@@ -40,6 +41,7 @@ final class PcreTranslator {
   private final PcreReferences references;
   private final StringBuilder java = new StringBuilder();
   private final Probes probes = new Probes(java);
+  private final LiteralPrefix.Builder prefix = new LiteralPrefix.Builder();
 
   /** For each open group, whether the extended option was set before it. */
   private final Deque<Boolean> open = new ArrayDeque<>();
@@ -73,7 +75,7 @@ final class PcreTranslator {
   /**
    * Translates a pattern.
    *
-   * @param options the options given separately, of which only {@code x} is handled here
+   * @param options the options given separately, of which only {@code x} is applied here
    * @param ofIndex see {@link RegexProgram#forIndex}
    */
   static Translated toJava(String pattern, String options, boolean ofIndex) {
@@ -91,7 +93,11 @@ final class PcreTranslator {
     if (anchorsAtSearch && !references.marks().isEmpty()) {
       throw text.unsupported("\\G with (*SKIP)");
     }
-    return new Translated(java.toString(), movesStart, references.marks());
+    LiteralPrefix start = prefix.build();
+    // a search that leaps to the prefix would move the place of \G
+    boolean isOfUse = start.anchored() || !anchorsAtSearch;
+    return new Translated(
+        java.toString(), movesStart, references.marks(), isOfUse ? start : LiteralPrefix.NONE);
   }
 
   /** An option setting for the whole pattern, at its start. */
@@ -135,7 +141,9 @@ final class PcreTranslator {
       throw text.invalid("quantifier does not follow a repeatable item");
     }
     if (quantifiers == 0) {
-      probes.quantifier(text.peek() != '+' && (length == 1 || text.peek(1) == '0'));
+      boolean allowsNone = text.peek() != '+' && (length == 1 || text.peek(1) == '0');
+      probes.quantifier(allowsNone);
+      prefix.quantifier(text.peek(), allowsNone);
     }
     for (int i = 0; i < length; i++) {
       java.append(text.peek(i));
@@ -152,6 +160,9 @@ final class PcreTranslator {
       case '|' -> {
         text.skip(1);
         probes.alternative();
+        if (open.isEmpty()) {
+          prefix.alternative();
+        }
       }
       default -> {
         if (mayStartLongLiteral && c != '^') {
@@ -176,6 +187,7 @@ final class PcreTranslator {
         escape();
       }
       case '[' -> {
+        prefix.other();
         if (text.take("[[:<:]]")) {
           java.append("(?=\\w)");
         } else if (text.take("[[:>:]]")) {
@@ -186,6 +198,13 @@ final class PcreTranslator {
       }
       case '^', '$', '.' -> {
         text.skip(1);
+        if (c == '.') {
+          prefix.dot();
+        } else if (c == '^' && !hasLines) {
+          prefix.anchor();
+        } else {
+          prefix.other();
+        }
         // an empty text has a first line too
         java.append(c == '^' && hasLines ? "(?>^|\\A)" : String.valueOf(c));
       }
@@ -195,6 +214,11 @@ final class PcreTranslator {
 
   /** Java takes the Turkish dotted and dotless i for cases of i, unless it folds only ASCII. */
   private void literal(int codePoint) {
+    if (mayIgnoreCase) {
+      prefix.other();
+    } else {
+      prefix.literal(codePoint);
+    }
     if (mayIgnoreCase && !foldsTurkish && "iIİı".indexOf(codePoint) >= 0) {
       java.append("(?-u:").appendCodePoint(codePoint).append(')');
     } else {
@@ -210,10 +234,14 @@ final class PcreTranslator {
       }
     } else if (text.take("K")) {
       movesStart = true;
+    } else if (text.take("A")) {
+      prefix.anchor();
+      java.append("\\A");
     } else if (text.take("R")) {
+      prefix.other();
       java.append("(?>\\R)");
     } else if (references.readEscapedReference(java)) {
-      return;
+      prefix.other();
     } else {
       other(c);
     }
@@ -225,13 +253,14 @@ final class PcreTranslator {
       literal(character);
       return;
     }
+    prefix.other();
     String set = sets.escapedSet();
     if (set != null) {
       // the case-insensitive option does not apply to properties such as \p{Lu}
       java.append(set.startsWith("\\p{L") ? "(?-i:" + set + ")" : set);
     } else if (text.take("N")) {
       java.append("[^\\n]");
-    } else if ("AZzbBGX".indexOf(c) >= 0) {
+    } else if ("ZzbBGX".indexOf(c) >= 0) {
       anchorsAtSearch |= c == 'G';
       text.skip(1);
       java.append('\\').append(c);
@@ -242,12 +271,14 @@ final class PcreTranslator {
 
   private void group() {
     if (text.isAt("(*")) {
+      prefix.other();
       verb();
       return;
     }
     int start = java.length();
     int depth = open.size();
     if (references.readNamedReference(java)) {
+      prefix.other();
       probes.item(start);
     } else if (references.readGroupStart(java) || opensPlainly()) {
       open.push(extended);
@@ -258,6 +289,7 @@ final class PcreTranslator {
       throw text.invalid("parentheses are too deeply nested; the limit is " + MAX_DEPTH);
     }
     if (open.size() > depth) {
+      prefix.other();
       probes.opened(start);
     }
   }

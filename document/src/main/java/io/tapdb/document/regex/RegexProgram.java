@@ -49,9 +49,10 @@ public final class RegexProgram {
     this.compiled = compile(translated.java(), flags);
     this.movesStart = translated.movesStart();
     this.skips = translated.skips();
-    this.prefix = LiteralPrefix.of(pattern, options);
+    LiteralPrefix begins = translated.prefix();
+    this.prefix = begins.anchored() ? begins : LiteralPrefix.NONE;
     this.prefixBytes = prefix.text().getBytes(StandardCharsets.UTF_8);
-    String start = skips.isEmpty() ? LiteralPrefix.ofMatches(pattern, options) : "";
+    String start = skips.isEmpty() && !begins.anchored() ? begins.text() : "";
     this.matchStart = start.substring(0, Math.min(start.length(), MAX_START_CHARACTERS));
   }
 

@@ -4,7 +4,7 @@
  *
  * <p>{@link io.tapdb.document.regex.RegexProgram} is a compiled pattern. {@code PcreTranslator}
  * translates the syntax item by item, with {@code PcreCharacterClasses} for character classes and
- * {@code PcreReferences} for groups. {@code LiteralPrefix} finds the prefix of an anchored pattern,
- * and {@code InterruptibleText} makes a running match interruptible.
+ * {@code PcreReferences} for groups. {@code LiteralPrefix} collects from it how matches begin, and
+ * {@code InterruptibleText} makes a running match interruptible.
  */
 package io.tapdb.document.regex;

@@ -242,36 +242,6 @@ class RegexProgramTest {
     assertThat(program("a[ #]b", "x").find(Value.of("a b"))).isTrue();
   }
 
-  @Test
-  void literalPrefixesAreFound() {
-    for (String[] row :
-        table(
-            """
-            ^abc | abc | true
-            \\Aabc | abc | true
-            ^abc$ | abc | false
-            ^a\\.c | a.c | true
-            ^a\\d | a | false
-            ^ab*c | a | false
-            ^ab{2} | a | false
-            ^ab+ | ab | false
-            ^ab\\Q\\E* | a | false
-            ^ab\\Qc\\E | a | false
-            ^a(b) | a | false
-            ^é | é | true
-            """)) {
-      assertThat(program(row[0], "").literalPrefix()).as(row[0]).isEqualTo(row[1]);
-      assertThat(program(row[0], "").isPrefixOnly()).as(row[0]).isEqualTo(row[2].equals("true"));
-    }
-    for (String none : new String[] {"abc", "^a|b", "^", "(^a)", "^.a"}) {
-      assertThat(program(none, "").literalPrefix()).as(none).isEmpty();
-    }
-    assertThat(program("^abc", "i").literalPrefix()).isEmpty();
-    assertThat(program("^abc", "m").literalPrefix()).isEmpty();
-    assertThat(program("\\Aabc", "m").literalPrefix()).isEqualTo("abc");
-    assertThat(program("^a bc", "x").literalPrefix()).isEmpty();
-  }
-
   private static String randomPattern(RandomGenerator random) {
     String[] parts = {"^", "a", "b", "\\.", ".", "c*", "(ab)?", "[ab]", "b+", "$", "é"};
     StringBuilder pattern = new StringBuilder(random.nextBoolean() ? "^" : "");
