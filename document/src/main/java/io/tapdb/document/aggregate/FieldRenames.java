@@ -18,11 +18,19 @@ final class FieldRenames {
    *     values across arrays.
    */
   static FieldPath source(Value expression, FieldPath path) {
+    FieldPath copied = pathOf(expression);
+    return copied == null || !copied.isLast()
+        ? null
+        : FieldPath.of(copied.text() + path.text().substring(path.first().length()));
+  }
+
+  /** The path in the row that a valid expression consists of; null for any other expression. */
+  static FieldPath pathOf(Value expression) {
     boolean isShort = expression.isString() && expression.length() <= MAX_NAME_BYTES;
     String text = isShort ? expression.string() : "";
-    if (!text.startsWith("$") || text.startsWith("$$") || text.indexOf('.') >= 0) {
-      return null;
+    if (text.startsWith("$$ROOT.") || text.startsWith("$$CURRENT.")) {
+      return FieldPath.of(text.substring(text.indexOf('.') + 1));
     }
-    return FieldPath.of(text.substring(1) + path.text().substring(path.first().length()));
+    return text.startsWith("$") && !text.startsWith("$$") ? FieldPath.of(text.substring(1)) : null;
   }
 }

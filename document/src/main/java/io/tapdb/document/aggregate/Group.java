@@ -16,7 +16,6 @@ import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.PathFilter;
-import java.util.HashSet;
 import java.util.Set;
 
 /** {@code $group}: one row per distinct key. A missing key counts as null. */
@@ -57,29 +56,6 @@ record Group(Value specification, Expression id, GroupFields fields, Collation c
   Value idOf(Doc row, Variables variables) {
     Value value = id.evaluate(row, variables);
     return value.isMissing() ? Value.NULL : value;
-  }
-
-  /**
-   * Which one row of each group gives the same result as all; null unless the key is a field and
-   * the accumulators are all {@code $first} or all {@code $last}.
-   */
-  OnePerValue onePerValue() {
-    Value key = specification.doc().get("_id");
-    if (!key.isString() || !key.string().startsWith("$") || key.string().startsWith("$$")) {
-      return null;
-    }
-    Set<String> operators = new HashSet<>();
-    FieldCursor field = specification.doc().fields();
-    while (field.next()) {
-      if (!field.nameIs("_id")) {
-        operators.add(field.value().doc().firstName());
-      }
-    }
-    FieldPath path = FieldPath.of(key.string().substring(1));
-    if (Set.of("$first").containsAll(operators)) {
-      return new OnePerValue(path, OnePerValue.Pick.FIRST);
-    }
-    return operators.equals(Set.of("$last")) ? new OnePerValue(path, OnePerValue.Pick.LAST) : null;
   }
 
   @Override

@@ -16,12 +16,13 @@ import java.util.List;
  *
  * @param filter the filter of the find
  * @param sort the sort, or null
- * @param limit the limit, or 0 for none
+ * @param skip how many documents to skip
+ * @param limit the limit after those, or 0 for none
  * @param needed the paths that the remaining stages read
  * @param rest the remaining stages, which run over the result of the find
  */
 public record PushedDownFind(
-    Filter filter, SortPattern sort, long limit, Dependencies needed, Pipeline rest) {
+    Filter filter, SortPattern sort, long skip, long limit, Dependencies needed, Pipeline rest) {
 
   static PushedDownFind of(List<Stage> arranged) {
     List<Stage> stages = metadataAfterFind(sortedById(arranged));
@@ -37,26 +38,52 @@ public record PushedDownFind(
       sort = stage.pattern();
       limit = stage.limit();
       at++;
-    } else if (at < stages.size() && stages.get(at) instanceof Limit stage) {
-      limit = stage.count();
-      at++;
+    }
+    long skip = 0;
+    for (; at < stages.size(); at++) {
+      if (stages.get(at) instanceof Limit stage) {
+        limit = Math.min(stage.count(), limit == 0 ? Long.MAX_VALUE - skip : limit);
+      } else if (stages.get(at) instanceof Skip stage
+          && stage.count() < (limit == 0 ? Long.MAX_VALUE - skip : limit)) {
+        skip += stage.count();
+        limit -= limit == 0 ? 0 : stage.count();
+      } else {
+        break;
+      }
     }
     Pipeline rest = Pipeline.of(stages.subList(at, stages.size()));
-    return new PushedDownFind(filter, sort, limit, rest.dependencies(), rest);
+    return new PushedDownFind(filter, sort, skip, limit, rest.dependencies(), rest);
+  }
+
+  /** Whether every document that matches goes to the remaining stages. */
+  boolean takesAll() {
+    return skip == 0 && limit == 0;
   }
 
   /** Which of the documents found are enough for the remaining stages; null if all are needed. */
   public OnePerValue onePerValue() {
-    return limit == 0 && !rest.stages().isEmpty() && rest.stages().getFirst() instanceof Group group
-        ? group.onePerValue()
-        : null;
+    return takesAll() && next() instanceof Group group ? GroupNeeds.onePerValue(group) : null;
+  }
+
+  /**
+   * Whether the documents may be found in any order. That can change only the order of groups, the
+   * rounding of sums, and which of equal values such as 1 and 1.0 is shown.
+   */
+  public boolean ignoresOrder() {
+    return sort == null
+        && takesAll()
+        && next() instanceof Group group
+        && GroupNeeds.ignoresOrder(group);
+  }
+
+  /** The first of the remaining stages, or null. */
+  private Stage next() {
+    return rest.stages().isEmpty() ? null : rest.stages().getFirst();
   }
 
   /** What the remaining stages need of a time series collection; null unless they group it. */
   public SeriesDemand seriesDemand() {
-    return !rest.stages().isEmpty() && rest.stages().getFirst() instanceof SeriesGroup group
-        ? group.demand()
-        : null;
+    return next() instanceof SeriesGroup group ? group.demand() : null;
   }
 
   /** Splits the conditions on metadata off the first filter: only the rows of a find have any. */

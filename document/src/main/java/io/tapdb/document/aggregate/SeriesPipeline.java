@@ -28,7 +28,7 @@ public final class SeriesPipeline {
   public static PushedDownFind adapt(
       PushedDownFind find, SeriesFields fields, boolean sameCollation, Operation operation) {
     List<Stage> stages = new ArrayList<>(find.rest().stages());
-    if (find.limit() > 0 || stages.isEmpty()) {
+    if (!find.takesAll() || stages.isEmpty()) {
       return find;
     }
     SortPattern sort = find.sort();
@@ -44,7 +44,7 @@ public final class SeriesPipeline {
       sort = byKey.pattern().after(row -> key.projection().apply(row, variables));
       stages.remove(1);
     }
-    return new PushedDownFind(find.filter(), sort, 0, find.needed(), Pipeline.of(stages));
+    return new PushedDownFind(find.filter(), sort, 0, 0, find.needed(), Pipeline.of(stages));
   }
 
   /** Turns a {@code $geoNear} with a key for which there is no index into a scan and a sort. */
@@ -64,7 +64,7 @@ public final class SeriesPipeline {
     List<Filter> others = find.filter().children().stream().filter(each -> each != near).toList();
     Dependencies needed = new Dependencies();
     needed.addWhole();
-    return new PushedDownFind(Filters.and(others), null, 0, needed, Pipeline.of(stages));
+    return new PushedDownFind(Filters.and(others), null, 0, 0, needed, Pipeline.of(stages));
   }
 
   /** Whether a stage computes the partition of a window as an object of paths in the meta field. */

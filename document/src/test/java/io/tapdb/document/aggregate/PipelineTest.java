@@ -161,6 +161,27 @@ class PipelineTest {
   }
 
   @Test
+  void someGroupsTakeTheirRowsInAnyOrder() {
+    for (String[] row :
+        table(
+            """
+            {$match: {a: 1}}, {$count: "n"} | true
+            {$sortByCount: "$a"} | true
+            {$group: {_id: "$a", s: {$sum: "$b"}, m: {$max: "$c"}}} | true
+            {$group: {_id: "$a", s: {$sum: "$b"}, f: {$first: "$c"}}} | false
+            {$group: {_id: "$a", p: {$push: "$b"}}} | false
+            {$skip: 1}, {$sortByCount: "$a"} | false
+            {$limit: 1}, {$sortByCount: "$a"} | false
+            {$sort: {a: 1}}, {$sortByCount: "$a"} | false
+            {$project: {a: 1}} | false
+            """)) {
+      assertThat(parse("[" + row[0] + "]").findPart().ignoresOrder())
+          .as(row[0])
+          .isEqualTo(Boolean.parseBoolean(row[1]));
+    }
+  }
+
+  @Test
   void dependenciesEndWhereNoFieldPassesThrough() {
     for (String[] row :
         table(

@@ -33,7 +33,8 @@ final class DistinctAccess {
     int field = choice.fieldOf(wanted.path());
     boolean last = wanted.pick() == OnePerValue.Pick.LAST;
     // read backward, a value that comes twice would end with the wrong document
-    if (field < 0 || field > (last ? choice.constants() : choice.listed())) {
+    boolean once = last && wanted.order() == null;
+    if (field < 0 || field > (once ? choice.constants() : choice.listed())) {
       return null;
     }
     boolean elements = wanted.pick() == OnePerValue.Pick.EACH_ELEMENT;

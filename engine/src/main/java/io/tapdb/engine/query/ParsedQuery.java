@@ -106,7 +106,7 @@ public final class ParsedQuery {
         new QuerySpec(
             part.filter(),
             part.sort(),
-            0,
+            part.skip(),
             part.limit(),
             request.hint(),
             needed,

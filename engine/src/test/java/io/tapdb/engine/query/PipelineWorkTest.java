@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import static io.tapdb.document.QueryFixture.table;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.ExaminedWork;
+import io.tapdb.engine.TestEngine;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How many keys and documents pipelines examine, and that they give what a scan gives. */
+class PipelineWorkTest {
+  private static final Value NATURAL = Value.of(Json.parse("{$natural: 1}"));
+
+  private final TestEngine engine = new TestEngine();
+
+  @BeforeEach
+  void fill() {
+    String row = "{_id: %d, a: %d, %s at: %d, s: {x: %d}, t: [1, 2], u: %d}";
+    List<String> groups = List.of("g: 0,", "g: 1,", "g: 2,", "g: null,", "");
+    engine.insert(
+        IntStream.range(0, 600)
+            .mapToObj(i -> Json.parse(row.formatted(i, i / 2, groups.get(i % 5), i, i / 2, i / 2)))
+            .toList());
+    for (String key : List.of("{a: 1}", "{g: 1, at: -1}", "{'s.x': 1}")) {
+      engine.createIndex("{key: " + key + "}");
+    }
+  }
+
+  /** Table rows: the stages, the number of results, the most keys, the most documents. */
+  private void examines(String text) {
+    for (String[] row : table(text)) {
+      String stages = "[" + row[0] + "]";
+      ExaminedWork work = new ExaminedWork();
+      List<String> results = work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING));
+      assertThat(results)
+          .as(stages)
+          .hasSize(Integer.parseInt(row[1]))
+          .containsExactlyInAnyOrderElementsOf(engine.aggregate(stages, NATURAL));
+      assertThat(work.keys).as("keys of " + stages).isLessThanOrEqualTo(Long.parseLong(row[2]));
+      assertThat(work.documents).as(stages).isLessThanOrEqualTo(Long.parseLong(row[3]));
+    }
+  }
+
+  @Test
+  void skippedDocumentsAreNotRead() {
+    examines(
+        """
+        {$sort: {a: 1}}, {$skip: 500}, {$limit: 4} | 4 | 504 | 4
+        {$sort: {a: 1}}, {$limit: 504}, {$skip: 500} | 4 | 504 | 4
+        {$sort: {a: 1}}, {$skip: 100}, {$limit: 404}, {$skip: 400} | 4 | 504 | 4
+        {$match: {a: {$gte: 0}}}, {$skip: 596} | 4 | 600 | 4
+        {$limit: 4}, {$skip: 4} | 0 | 0 | 4
+        {$skip: 596}, {$limit: 9223372036854775807} | 4 | 0 | 600
+        {$sort: {g: 1, at: -1}}, {$skip: 300}, {$group: {_id: "$g", f: {$first: "$_id"}}} | 3 | 600 | 300
+        {$limit: 1}, {$unionWith: {coll: "c", pipeline: [{$sort: {a: 1}}, {$skip: 596}]}} | 5 | 600 | 5
+        """);
+  }
+
+  @Test
+  void theFirstOrLastOfAGroupIsOneKey() {
+    examines(
+        """
+        {$group: {_id: "$g", p: {$top: {sortBy: {g: 1, at: -1}, output: "$u"}}}} | 4 | 10 | 4
+        {$group: {_id: "$g", p: {$top: {sortBy: {at: 1}, output: "$u"}}}} | 4 | 10 | 4
+        {$group: {_id: "$g", p: {$bottom: {sortBy: {at: 1}, output: "$u"}}}} | 4 | 10 | 4
+        {$group: {_id: {k: "$g"}, p: {$bottomN: {n: 1, sortBy: {at: -1}, output: "$u"}}}} | 4 | 10 | 4
+        {$group: {_id: {k: "$g"}}} | 4 | 10 | 4
+        {$sort: {g: 1, at: -1}}, {$group: {_id: "$g", p: {$lastN: {n: 1, input: "$u"}}}} | 4 | 10 | 4
+        {$group: {_id: "$g", p: {$topN: {n: 2, sortBy: {at: 1}, output: "$u"}}}} | 4 | 0 | 600
+        {$group: {_id: "$g", p: {$top: {sortBy: {u: 1}, output: "$u"}}}} | 4 | 0 | 600
+        {$group: {_id: "$g", p: {$top: {sortBy: {at: 1}, output: "$u"}}, q: {$last: "$u"}}} | 4 | 0 | 600
+        """);
+  }
+}
