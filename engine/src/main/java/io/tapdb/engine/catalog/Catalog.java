@@ -113,8 +113,7 @@ public final class Catalog {
           read = read.with(known != null && known.encode().sameBytes(row) ? known : stored);
         } else {
           CollectionEntry known = find(Uuids.of(row.get("uuid")));
-          boolean same = known != null && known.encode().sameBytes(row);
-          read = read.with(same ? known : CollectionEntry.decode(row), 0);
+          read = read.with(CollectionRow.read(row, known, snapshot), 0);
         }
       }
     }

@@ -264,13 +264,15 @@ public final class CatalogUpdate {
     return new Outcome(catalog, rows, List.of());
   }
 
-  private static Row row(CollectionEntry collection) {
-    return new Row(Catalog.key(collection.uuid()), collection.encode().toByteArray());
+  private Row row(CollectionEntry collection) {
+    return CollectionRow.of(collection, timestamp);
   }
 
   /** Marks more paths of an index as multikey, for which there is no separate log entry. */
-  public static Outcome multikey(Catalog before, CollectionEntry collection, int index, long bits) {
+  public static Outcome multikey(
+      Catalog before, CollectionEntry collection, int index, long bits, long timestamp) {
     CollectionEntry changed = collection.withMultikey(index, bits);
-    return new Outcome(before.with(changed, 0), List.of(row(changed)), List.of());
+    return new Outcome(
+        before.with(changed, 0), List.of(CollectionRow.of(changed, timestamp)), List.of());
   }
 }

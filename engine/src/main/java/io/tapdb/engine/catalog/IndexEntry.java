@@ -6,9 +6,11 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.index.FieldValues;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.KeyMeter;
+import io.tapdb.engine.index.OrdinaryKind;
 import io.tapdb.engine.index.PartialFilter;
 import io.tapdb.engine.store.Tables;
 import java.util.List;
@@ -18,7 +20,9 @@ import java.util.List;
  *
  * @param table the table of its keys
  * @param building whether it is still being built: writes maintain it, reads must not use it
- * @param multikey a bit per field: set if some document has an array on that path
+ * @param multikey a bit per field: set if some document has an array on that path. An ordinary
+ *     index also has the {@link FieldValues#NESTED} bits, which are set as well where nothing is
+ *     known.
  */
 public record IndexEntry(IndexDefinition definition, int table, boolean building, long multikey) {
   /** The name of the index that every collection has. */
@@ -139,7 +143,31 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
    * not known).
    */
   public boolean mayNestArrays(int field) {
-    return isMultikey(field);
+    return isMultikey(field) && (flatFields() & 1L << field) == 0;
+  }
+
+  /** Whether it knows of all the arrays that a document with these keys has. */
+  public boolean knowsArraysOf(IndexKeys keys) {
+    return !hasNestedBits() || (keys.multikey() & ~multikey) == 0;
+  }
+
+  private boolean hasNestedBits() {
+    return definition.kind() instanceof OrdinaryKind && !isSeriesOrder();
+  }
+
+  /** The multikey bits without the nested ones. */
+  private long arrayFields() {
+    return hasNestedBits() ? multikey & ((1L << FieldValues.NESTED) - 1) : multikey;
+  }
+
+  /** A bit for each multikey field that is known to have no second array on its path. */
+  long flatFields() {
+    return hasNestedBits() ? arrayFields() & ~(multikey >>> FieldValues.NESTED) : 0;
+  }
+
+  /** The same index where arrays may nest in all multikey fields but these. */
+  IndexEntry flatOnlyIn(long fields) {
+    return withMultikey((flatFields() & ~fields) << FieldValues.NESTED);
   }
 
   /**
@@ -149,7 +177,7 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
    * @param bits the multikey bits of those fields
    */
   public IndexEntry seenAs(List<IndexField> seen, long bits) {
-    return new IndexEntry(definition.withFields(seen), table, building, bits);
+    return new IndexEntry(definition.withFields(seen), table, building, bits).flatOnlyIn(0);
   }
 
   IndexEntry withMultikey(long bits) {
@@ -171,7 +199,8 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
             .put("spec", spec())
             .put("table", table)
             .put("building", building)
-            .put("multikey", multikey)
+            .put("multikey", arrayFields())
+            .put("flat", flatFields() == 0 ? Value.MISSING : Value.of(flatFields()))
             .put("alias", isAlias() ? Value.TRUE : Value.MISSING)
             .build());
   }
@@ -180,6 +209,10 @@ public record IndexEntry(IndexDefinition definition, int table, boolean building
     Doc row = IdleOptions.putBack(stored);
     IndexEntry index =
         of(row.get("spec").doc(), row.get("table").int32(), row.get("building").bool());
-    return index.withMultikey(row.get("multikey").int64()).asAliasIf(row.has("alias"));
+    long flat = row.has("flat") ? row.get("flat").int64() : 0;
+    return index
+        .withMultikey(row.get("multikey").int64())
+        .flatOnlyIn(flat)
+        .asAliasIf(row.has("alias"));
   }
 }

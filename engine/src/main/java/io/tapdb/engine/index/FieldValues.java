@@ -18,10 +18,19 @@ import java.util.function.Consumer;
  * different arrays cannot be indexed together. An empty array counts as undefined.
  */
 public final class FieldValues {
+  /**
+   * The bit of a field with more than one array on its path lies so far above its multikey bit. No
+   * index has more fields.
+   */
+  public static final int NESTED = 32;
+
   private final List<IndexField> paths;
   private final int fields;
   private final Consumer<Value[]> each;
   private long multikey;
+
+  /** The fields that have passed an array on the way to the present element. */
+  private long passed;
 
   private FieldValues(List<IndexField> paths, Consumer<Value[]> each) {
     this.paths = paths;
@@ -32,7 +41,8 @@ public final class FieldValues {
   /**
    * Passes on every combination, in which a field without a value is {@link Value#MISSING}.
    *
-   * @return a bit for each field with an array on its path
+   * @return a bit for each field with an array on its path, and its {@link #NESTED} bit if that
+   *     array is in another
    * @throws TapdbException {@link ErrorCode#CANNOT_INDEX_PARALLEL_ARRAYS} or {@link
    *     ErrorCode#AMBIGUOUS_KEY_FIELD} when the fields of this document cannot be indexed
    */
@@ -66,6 +76,7 @@ public final class FieldValues {
    * an array are then read further in each of its elements.
    */
   private void expand(Doc document, Value[] values, int[] depths) {
+    long passedBefore = passed;
     Value array = null;
     String arrayName = null;
     boolean[] inArray = new boolean[fields];
@@ -80,7 +91,7 @@ public final class FieldValues {
           array = met;
           arrayName = name;
           inArray[i] = true;
-          multikey |= 1L << i;
+          pass(i);
         }
       }
     }
@@ -94,6 +105,14 @@ public final class FieldValues {
         element(elements.value(), values, depths, inArray);
       }
     }
+    passed = passedBefore;
+  }
+
+  /** Notes an array on the path of a field. */
+  private void pass(int field) {
+    long bit = 1L << field;
+    multikey |= bit | (passed & bit) << NESTED;
+    passed |= bit;
   }
 
   private void element(Value element, Value[] values, int[] depths, boolean[] inArray) {
@@ -101,6 +120,8 @@ public final class FieldValues {
     for (int i = 0; i < fields; i++) {
       if (inArray[i] && depths[i] == path(i).size()) {
         inElement[i] = element;
+      } else if (inArray[i] && element.isArray()) {
+        multikey |= 1L << (NESTED + i);
       }
     }
     expand(element.isDocument() ? element.doc() : Doc.EMPTY, inElement, depths.clone());
@@ -123,7 +144,7 @@ public final class FieldValues {
         if (positioned == null) {
           return value;
         }
-        multikey |= 1L << field;
+        pass(field);
         depths[field]++;
         value = positioned;
       }

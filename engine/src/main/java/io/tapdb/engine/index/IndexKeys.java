@@ -15,7 +15,8 @@ import java.util.List;
  * The keys of one document in one index.
  *
  * @param keys in order, without duplicates
- * @param multikey a bit for each field with an array on its path; not 0 if there are several keys
+ * @param multikey a bit for each field with an array on its path; not 0 if there are several keys.
+ *     An ordinary index also has the {@link FieldValues#NESTED} bits.
  */
 public record IndexKeys(List<Key> keys, long multikey) {
   /** The keys of a document that is not in the index. */

@@ -155,7 +155,11 @@ public final class Validation {
     for (int i = 0; i < expected.length; i++) {
       IndexEntry index = collection.indexes().get(i);
       if (!index.building()) {
-        for (IndexKeys.Key key : keysOf(index, document).keys()) {
+        IndexKeys keys = keysOf(index, document);
+        if (!index.knowsArraysOf(keys)) {
+          find("index '" + index.name() + "' does not know of an array in record " + recordId);
+        }
+        for (IndexKeys.Key key : keys.keys()) {
           expected[i].add(key.bytes(), key.bytes().length, recordId);
         }
       }

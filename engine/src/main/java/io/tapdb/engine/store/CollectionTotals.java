@@ -13,9 +13,17 @@ import java.nio.ByteBuffer;
  * @param operation the last one of that entry that did so, counted from 0
  * @param born the value of its last {@link AgeMarks age mark}; 0 if it has none, or if a version
  *     that keeps no marks has written to it since
+ * @param olderWrite no release before 0.8.0 has flushed a change of a document with a later
+ *     timestamp. These releases cut it off the row, by which they are recognized.
  */
 public record CollectionTotals(
-    long records, long bytes, long lastRecordId, long changed, int operation, long born) {
+    long records,
+    long bytes,
+    long lastRecordId,
+    long changed,
+    int operation,
+    long born,
+    long olderWrite) {
   public static final CollectionTotals NONE = new CollectionTotals(0, 0, 0, 0, 0);
 
   /** Rows of the first versions end after the record id. */
@@ -24,17 +32,18 @@ public record CollectionTotals(
   /** The totals of a collection without age marks. */
   public CollectionTotals(
       long records, long bytes, long lastRecordId, long changed, int operation) {
-    this(records, bytes, lastRecordId, changed, operation, 0);
+    this(records, bytes, lastRecordId, changed, operation, 0, 0);
   }
 
   byte[] encode() {
-    return ByteBuffer.allocate(FIRST_BYTES + 2 * Long.BYTES + Integer.BYTES)
+    return ByteBuffer.allocate(FIRST_BYTES + 3 * Long.BYTES + Integer.BYTES)
         .putLong(records)
         .putLong(bytes)
         .putLong(lastRecordId)
         .putLong(changed)
         .putInt(operation)
         .putLong(born)
+        .putLong(olderWrite)
         .array();
   }
 
@@ -46,13 +55,18 @@ public record CollectionTotals(
    */
   static CollectionTotals decode(byte[] bytes, long flushed) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    long records = buffer.getLong();
+    long size = buffer.getLong();
+    long lastRecordId = buffer.getLong();
+    long changed = buffer.hasRemaining() ? buffer.getLong() : flushed;
     return new CollectionTotals(
-        buffer.getLong(),
-        buffer.getLong(),
-        buffer.getLong(),
-        buffer.hasRemaining() ? buffer.getLong() : flushed,
+        records,
+        size,
+        lastRecordId,
+        changed,
         buffer.hasRemaining() ? buffer.getInt() : Integer.MAX_VALUE,
-        buffer.hasRemaining() ? buffer.getLong() : 0);
+        buffer.hasRemaining() ? buffer.getLong() : 0,
+        buffer.hasRemaining() ? buffer.getLong() : changed);
   }
 
   static byte[] key(int recordTable) {
@@ -67,11 +81,13 @@ public record CollectionTotals(
         Math.max(lastRecordId, recordId),
         timestamp,
         number,
-        born);
+        born,
+        olderWrite);
   }
 
   CollectionTotals withBorn(long birth) {
-    return new CollectionTotals(records, bytes, lastRecordId, changed, operation, birth);
+    return new CollectionTotals(
+        records, bytes, lastRecordId, changed, operation, birth, olderWrite);
   }
 
   /** The second of the last change; no record was inserted later. */

@@ -281,6 +281,12 @@ public final class Snapshot implements AutoCloseable {
     return row == null ? CollectionTotals.NONE : CollectionTotals.decode(row, 0);
   }
 
+  /** The {@link CollectionTotals#olderWrite} of a collection. */
+  public long olderWrite(int recordTable) {
+    byte[] row = base.get(Tables.COUNTERS, CollectionTotals.key(recordTable), memoryOnly);
+    return row == null ? 0 : CollectionTotals.decode(row, timestamp).olderWrite();
+  }
+
   /** The longest key for which the stable store has memory at present. */
   public int maxKeyLength() {
     return view.base().maxKeyLength();

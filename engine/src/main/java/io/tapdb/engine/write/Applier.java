@@ -177,7 +177,7 @@ final class Applier {
   private void noteMultikey(UUID uuid, int index, long bits, OpTime opTime) {
     CollectionEntry now = bits == 0 ? null : catalogs.newest().find(uuid);
     if (now != null && (now.indexes().get(index).multikey() & bits) != bits) {
-      put(CatalogUpdate.multikey(catalogs.newest(), now, index, bits), opTime);
+      put(CatalogUpdate.multikey(catalogs.newest(), now, index, bits, opTime.timestamp()), opTime);
     }
   }
 

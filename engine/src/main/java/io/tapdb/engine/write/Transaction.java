@@ -286,7 +286,7 @@ public final class Transaction {
       long bits = write.newMultikey(index);
       CollectionEntry now = bits == 0 ? null : catalog.find(write.collection().uuid());
       if (now != null && (now.indexes().get(index).multikey() & bits) != bits) {
-        catalog = CatalogUpdate.multikey(catalog, now, index, bits).catalog();
+        catalog = CatalogUpdate.multikey(catalog, now, index, bits, 0).catalog();
       }
     }
   }

@@ -61,6 +61,6 @@ class CountersTest {
   void aRowWithoutTheTimeTakesThatOfTheFlush() {
     byte[] row = ByteBuffer.allocate(24).putLong(3).putLong(40).putLong(9).array();
     assertThat(CollectionTotals.decode(row, 12))
-        .isEqualTo(new CollectionTotals(3, 40, 9, 12, Integer.MAX_VALUE));
+        .isEqualTo(new CollectionTotals(3, 40, 9, 12, Integer.MAX_VALUE, 0, 12));
   }
 }
