@@ -79,6 +79,9 @@ public interface Operation {
   /** Adds to the numbers of keys and documents examined. */
   default void examined(long keys, long documents) {}
 
+  /** Reports a blocking sort, which has read all its rows before it returns the first. */
+  default void sorted() {}
+
   /**
    * Where loops count their work. An operation that serves a client always returns the same one, so
    * that many small pieces of work add up.

@@ -119,4 +119,9 @@ public final class ShortOperation implements Operation {
   public void examined(long keys, long documents) {
     operation.examined(keys, documents);
   }
+
+  @Override
+  public void sorted() {
+    operation.sorted();
+  }
 }

@@ -187,6 +187,9 @@ public final class Sorter implements AutoCloseable {
 
   /** Ends the input and returns the sorted rows. Closing them closes this sorter. */
   public Rows sorted() {
+    if (settings.pattern() != null) {
+      settings.operation().sorted();
+    }
     while (runs.size() > maxRuns()) {
       mergeNewest((int) maxRuns());
     }

@@ -79,4 +79,9 @@ public final class CurrentOperation implements Operation {
   public void examined(long keys, long documents) {
     current.examined(keys, documents);
   }
+
+  @Override
+  public void sorted() {
+    current.sorted();
+  }
 }

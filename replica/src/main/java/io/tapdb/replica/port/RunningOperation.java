@@ -47,6 +47,7 @@ public final class RunningOperation implements Operation {
   private long keysExamined;
 
   private long documentsExamined;
+  private boolean hasSorted;
   private long nowMillis;
   private volatile String message = "";
   private volatile Identity identity;
@@ -338,10 +339,20 @@ public final class RunningOperation implements Operation {
     documentsExamined += documents;
   }
 
+  @Override
+  public void sorted() {
+    hasSorted = true;
+  }
+
+  public boolean hasSorted() {
+    return hasSorted;
+  }
+
   /** Called when the request begins again on another thread. */
   public void forgetExamined() {
     keysExamined = 0;
     documentsExamined = 0;
+    hasSorted = false;
   }
 
   public long keysExamined() {

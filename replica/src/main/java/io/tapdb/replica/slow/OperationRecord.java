@@ -149,6 +149,9 @@ public final class OperationRecord {
           .put("keysExamined", operation.keysExamined())
           .put("docsExamined", operation.documentsExamined());
     }
+    if (operation.hasSorted()) {
+      into.put("hasSortStage", true);
+    }
     String name = String.valueOf(operation.command().firstName());
     Value n = reply.get("n");
     switch (name) {

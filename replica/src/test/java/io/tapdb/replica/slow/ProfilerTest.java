@@ -64,6 +64,18 @@ class ProfilerTest {
   }
 
   @Test
+  void aBlockingSortIsRecorded() {
+    node.ok("{find: 'c', sort: {n: 1}}");
+    node.ok("{find: 'c', sort: {_id: -1}}");
+    node.ok("{aggregate: 'c', pipeline: [{$sortByCount: '$n'}], cursor: {}}");
+    node.ok("{aggregate: 'c', pipeline: [{$group: {_id: '$n'}}], cursor: {}}");
+    node.ok("{findAndModify: 'c', sort: {n: 1}, remove: true}");
+    assertThat(node.find("{find: 'system.profile', filter: {ns: 'test.c'}}"))
+        .extracting(record -> record.has("hasSortStage"))
+        .containsExactly(true, false, true, false, true);
+  }
+
+  @Test
   void aRecordIsThereWhenTheReplyIs() {
     int expected = 0;
     for (String request :
