@@ -31,10 +31,14 @@ final class Client implements AutoCloseable {
   }
 
   BsonDocument send(BsonDocument command) {
+    return undecoded(command).decode(CODEC);
+  }
+
+  RawBsonDocument undecoded(BsonDocument command) {
     command.putIfAbsent("$db", DATABASE);
     try {
       Doc reply = line.run(Doc.at(new RawBsonDocument(command, CODEC).getByteBuffer().array(), 0));
-      return new RawBsonDocument(reply.bytes(), reply.offset(), reply.length()).decode(CODEC);
+      return new RawBsonDocument(reply.bytes(), reply.offset(), reply.length());
     } catch (IOException lost) {
       throw new UncheckedIOException("no reply to " + Values.text(command), lost);
     }

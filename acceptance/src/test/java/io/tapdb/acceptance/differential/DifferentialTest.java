@@ -4,7 +4,6 @@ package io.tapdb.acceptance.differential;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
 import io.tapdb.perf.product.ServerSet;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DifferentialTest {
   private static final int SEEDS = 1000;
   private static final int EXTRA_SEEDS = 12;
-  private static final String OPLOG = "--oplogSize=200";
 
   @TempDir private Path directory;
 
@@ -40,9 +38,8 @@ class DifferentialTest {
 
   private void run(Duration length, long maxSeeds) throws IOException {
     assumeTrue(MongoDb.installed().isPresent(), MongoDb.MISSING);
-    try (ServerSet mongod = startMongod();
-        ServerSet node =
-            ServerSet.start(Product.TAPDB, directory.resolve("tapdb/rs0"), 1, 2048, OPLOG);
+    try (ServerSet mongod = Servers.mongod(directory);
+        ServerSet node = Servers.node(directory);
         Player onMongod = new Player(mongod.process(0).port());
         Player onNode = new Player(node.process(0).port())) {
       Search search = new Search(new Comparison(onMongod, onNode));
@@ -65,21 +62,5 @@ class DifferentialTest {
       }
       System.out.print(report);
     }
-  }
-
-  private ServerSet startMongod() throws IOException {
-    return ServerSet.start(
-        MongoDb.installed().orElseThrow(),
-        directory.resolve("mongod/rs0"),
-        1,
-        2048,
-        OPLOG,
-        // for the fail point that turns the optimizer off
-        "--setParameter=enableTestCommands=1",
-        // or the files of dropped collections stay open for minutes
-        "--setParameter=minSnapshotHistoryWindowInSeconds=1",
-        "--syncdelay=5",
-        // or transactions fail on a busy machine
-        "--setParameter=maxTransactionLockRequestTimeoutMillis=10000");
   }
 }

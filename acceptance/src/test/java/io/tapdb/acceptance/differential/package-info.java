@@ -5,5 +5,10 @@
  * around a result, {@code Answers} decides what counts in a reply, {@code Tolerance} lists what may
  * differ, and {@code Shrinker} cuts the rest down to a few lines. Start at {@code
  * DifferentialTest}.
+ *
+ * <p>{@code CostsTest} compares the work of both. {@code Shop} makes large collections, {@code
+ * Workload} draws indexes and requests for them, {@code CostComparison} judges each request by its
+ * {@code Cost} and its {@code Results}, {@code CostTolerance} lists what may cost more, and {@code
+ * CostSearch} groups and shrinks the rest.
  */
 package io.tapdb.acceptance.differential;

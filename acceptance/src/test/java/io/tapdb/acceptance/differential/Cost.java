@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+
+/** The work of one request, as a profiler has recorded it. */
+record Cost(long keys, long documents, boolean sorts, String plan) {
+  private static final int FACTOR = 2;
+  private static final int SLACK = 100;
+  private static final Pattern STAGE = Pattern.compile("\\b[A-Z][A-Z_]+\\b");
+
+  static Cost of(BsonDocument record) {
+    return new Cost(
+        record.getNumber("keysExamined", new BsonInt32(0)).longValue(),
+        record.getNumber("docsExamined", new BsonInt32(0)).longValue(),
+        record.getBoolean("hasSortStage", BsonBoolean.FALSE).getValue(),
+        record.getString("planSummary", new BsonString("")).getValue());
+  }
+
+  /** In which way it is too much beside MongoDB's cost, if it is. */
+  Optional<String> excessOver(Cost mongod) {
+    if (documents > FACTOR * mongod.documents + SLACK) {
+      return Optional.of("documents");
+    }
+    if (examined() > FACTOR * mongod.examined() + SLACK) {
+      return Optional.of("keys");
+    }
+    return sorts && !mongod.sorts && examined() > mongod.examined() + SLACK
+        ? Optional.of("sort")
+        : Optional.empty();
+  }
+
+  private long examined() {
+    return keys + documents;
+  }
+
+  /** The plan without its indexes. */
+  String stages() {
+    return STAGE
+        .matcher(plan)
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .collect(Collectors.joining("+"));
+  }
+
+  @Override
+  public String toString() {
+    String scans =
+        Stream.of(plan.split(", (?=[A-Z])", -1)).distinct().collect(Collectors.joining(", "));
+    return keys + " keys, " + documents + " documents, " + (sorts ? "sort, " : "") + scans;
+  }
+}

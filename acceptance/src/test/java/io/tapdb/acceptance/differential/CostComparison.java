@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonValue;
+
+/** Sends requests to both servers, and judges TapDB's work and its answer. */
+final class CostComparison implements CostTolerance.Probe {
+  /**
+   * How a request was judged.
+   *
+   * @param detail what both sides did, if that is a difference; else null
+   */
+  record Verdict(String name, String detail) {
+    boolean differs() {
+      return detail != null;
+    }
+  }
+
+  private static final int TIME_IS_UP = 50;
+
+  private final ProfiledServer mongod;
+  private final ProfiledServer tapdb;
+
+  CostComparison(ProfiledServer mongod, ProfiledServer tapdb) {
+    this.mongod = mongod;
+    this.tapdb = tapdb;
+  }
+
+  /** Replaces all data, and returns the indexes that do not conflict with earlier ones. */
+  List<Workload.Index> load(Workload workload) {
+    mongod.clear();
+    tapdb.clear();
+    List<Workload.Index> indexes = workload.indexes().stream().filter(mongod::create).toList();
+    assertThat(indexes).allMatch(tapdb::create);
+    mongod.fill(workload.shop());
+    tapdb.fill(workload.shop());
+    return indexes;
+  }
+
+  void hide(Workload.Index index, boolean isHidden) {
+    mongod.hide(index, isHidden);
+    tapdb.hide(index, isHidden);
+  }
+
+  /** Judges the last request, after the others have filled empty plan caches. */
+  Verdict replay(List<BsonDocument> requests, boolean checksAnswer) {
+    for (ProfiledServer server : List.of(mongod, tapdb)) {
+      server.forgetPlans();
+      requests.subList(0, requests.size() - 1).forEach(server::run);
+    }
+    return judge(requests.getLast(), checksAnswer);
+  }
+
+  /**
+   * Runs a request.
+   *
+   * @param checksAnswer false saves a scan of the collection
+   */
+  Verdict judge(BsonDocument request, boolean checksAnswer) {
+    ProfiledServer.Outcome expected = mongod.measure(request);
+    int code = Answers.code(expected.reply());
+    if (code == ProfiledServer.TOO_LARGE || code == TIME_IS_UP) {
+      return new Verdict("too large", null);
+    }
+    ProfiledServer.Outcome found = tapdb.measure(request);
+    Query query = new Query(request);
+    if (code != 0 || Answers.code(found.reply()) != 0) {
+      return code == Answers.code(found.reply())
+          ? new Verdict("same error " + code, null)
+          : wrong("MongoDB's", query, expected.reply(), found);
+    }
+    Results results = new Results(query);
+    if (checksAnswer) {
+      BsonDocument scanned = tapdb.run(query.scanning());
+      if (!results.agree(scanned, found.reply()) || !matches(query, results, found.reply())) {
+        return wrong("a scan's", query, scanned, found);
+      }
+    }
+    if (!results.agreeButForNulls(expected.reply(), found.reply())) {
+      return results.agree(mongod.run(query.scanning()), found.reply())
+          ? new Verdict("MongoDB's plan changes its answer", null)
+          : wrong("MongoDB's", query, expected.reply(), found);
+    }
+    return judge(query, expected.cost(), found.cost());
+  }
+
+  private Verdict judge(Query query, Cost expected, Cost found) {
+    Optional<String> excess = found.excessOver(expected);
+    if (excess.isEmpty()) {
+      return new Verdict(
+          expected.excessOver(found).isEmpty() ? "like MongoDB" : "far cheaper", null);
+    }
+    return CostTolerance.covering(new CostTolerance.Excess(query, expected, found, this))
+        .map(quote -> new Verdict(quote, null))
+        .orElseGet(
+            () ->
+                new Verdict(
+                    "%s of %s: %s against %s"
+                        .formatted(excess.get(), query.kind(), found.stages(), expected.stages()),
+                    "  MongoDB: " + expected + "\n  TapDB:   " + found));
+  }
+
+  /** Whether a {@code find} that may choose among its matches has returned only such, once each. */
+  private boolean matches(Query query, Results results, BsonDocument reply) {
+    BsonArray rows = Results.rows(reply);
+    if (results.hasFixedRows()
+        || !query.command().equals("find")
+        || rows.isEmpty()
+        || !rows.getFirst().asDocument().containsKey("_id")) {
+      return true;
+    }
+    BsonArray ids = new BsonArray(rows.stream().map(row -> row.asDocument().get("_id")).toList());
+    BsonDocument chosen = new BsonDocument("_id", new BsonDocument("$in", ids));
+    BsonDocument scan = new Query(query.unlimited()).scanning();
+    scan.put("filter", new BsonDocument("$and", new BsonArray(List.of(chosen, query.filter()))));
+    return Results.counted(Results.rows(tapdb.run(scan))).equals(Results.counted(rows));
+  }
+
+  private static Verdict wrong(
+      String whose, Query query, BsonDocument expected, ProfiledServer.Outcome found) {
+    return new Verdict(
+        "answer of %s: not %s, code %d against %d"
+            .formatted(query.kind(), whose, Answers.code(found.reply()), Answers.code(expected)),
+        "  expected: %s\n  TapDB:    %s; %s"
+            .formatted(
+                brief(expected, found.reply()), brief(found.reply(), expected), found.cost()));
+  }
+
+  /** The number of rows, and the first that the other reply lacks. */
+  private static String brief(BsonDocument reply, BsonDocument other) {
+    Set<BsonValue> others = new HashSet<>(Results.rows(other));
+    BsonArray rows = Results.rows(reply);
+    String own =
+        rows.stream()
+            .filter(row -> !others.contains(row))
+            .findFirst()
+            .map(row -> ", with " + Values.text(row))
+            .orElse("");
+    return Answers.code(reply) == 0
+        ? "%d rows%.400s".formatted(rows.size(), own)
+        : Answers.message(reply);
+  }
+
+  @Override
+  public long count(BsonDocument count) {
+    return mongod.run(new Query(count).scanning()).getNumber("n").longValue();
+  }
+
+  @Override
+  public boolean costsTooMuch(BsonDocument request) {
+    return tapdb.measure(request).cost().excessOver(mongod.measure(request).cost()).isPresent();
+  }
+}

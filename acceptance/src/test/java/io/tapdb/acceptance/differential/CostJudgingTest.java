@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.bson.BsonDocument;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Goal: the comparison of costs finds what it should, and excuses no more. Needs no server. */
+class CostJudgingTest {
+  /** Gives the same answer to every further request. */
+  private record Further(long matches, boolean isCostly) implements CostTolerance.Probe {
+    @Override
+    public long count(BsonDocument count) {
+      return matches;
+    }
+
+    @Override
+    public boolean costsTooMuch(BsonDocument request) {
+      return isCostly;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10, 10, false, 20, 120, false, none",
+    "10, 10, false, 0, 121, false, documents",
+    "10, 10, false, 131, 10, false, keys",
+    "900, 0, false, 900, 101, false, documents",
+    "500, 500, false, 550, 550, true, none",
+    "500, 500, false, 551, 550, true, sort",
+    "500, 500, true, 900, 900, true, none"
+  })
+  void aCostMayBeTwiceAsHighAndAHundred(ArgumentsAccessor row) {
+    Cost mongod = new Cost(row.getLong(0), row.getLong(1), row.getBoolean(2), "");
+    Cost tapdb = new Cost(row.getLong(3), row.getLong(4), row.getBoolean(5), "");
+    assertThat(tapdb.excessOver(mongod).orElse("none")).isEqualTo(row.getString(6));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {find: 'c'}                          | {a: 1}, {a: 2}   | {a: 2}, {a: 1}   | true
+          {find: 'c'}                          | {a: 1}, {a: 2}   | {a: 1}           | false
+          {find: 'c'}                          | {a: 1}           | {a: 1}, {a: 1}   | false
+          {find: 'c'}                          | {a: null}        | {}               | false
+          {find: 'c', sort: {a: 1}}            | {a: 1}, {a: 2}   | {a: 2}, {a: 1}   | false
+          {find: 'c', sort: {a: 1}}            | {b: 1}, {b: 2}   | {b: 2}, {b: 1}   | true
+          {find: 'c', sort: {_id: 1}}          | {b: 1}, {b: 2}   | {b: 2}, {b: 1}   | false
+          {find: 'c', limit: 1}                | {a: 1}           | {a: 2}           | true
+          {find: 'c', limit: 2}                | {a: 1}, {a: 2}   | {a: 2}           | false
+          {find: 'c', sort: {a: 1}, limit: 1}  | {a: 1, b: 1}     | {a: 1, b: 2}     | true
+          {find: 'c', sort: {a: 1}, limit: 1}  | {a: 1}           | {a: 2}           | false
+          {find: 'c', sort: {at: 1}, limit: 1} | {b: 1}           | {b: 2}           | false
+          {aggregate: 'c', pipeline: [{$sample: {size: 1}}]}          | {a: 1} | {a: 2} | true
+          {aggregate: 'c', pipeline: [{$group: {v: {$first: '$a'}}}]} | {v: 1} | {v: 2} | true
+          {aggregate: 'c', pipeline: [{$group: {v: {$sum: '$a'}}}]}   | {v: 1} | {v: 2} | false
+          {aggregate: 'c', pipeline: []}       | {j: [1, 2]}      | {j: [2, 1]}      | true
+          """)
+  void onlyWhatAPlanMayChooseCanDiffer(String request, String one, String other, boolean agree) {
+    Results results = new Results(new Query(BsonDocument.parse(request)));
+    assertThat(results.agree(reply(one), reply(other))).isEqualTo(agree);
+  }
+
+  private static BsonDocument reply(String rows) {
+    return BsonDocument.parse("{results: [" + rows + "]}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {find: 'c', projection: {_id: 0, a: 1}}       | 900 | true  | null
+          {find: 'c', projection: {_id: 0, a: 1}}       | 700 | true  | none
+          {distinct: 'c', key: 'a'}                     | 900 | true  | null
+          {count: 'c', query: {a: null}}                | 900 | true  | none
+          {find: 'c', filter: {$or: [{}]}, limit: 1}    | 0   | false | luck
+          {find: 'c', filter: {$or: [{}]}, limit: 1}    | 0   | true  | none
+          {find: 'c', filter: {$or: [{}]}}              | 0   | false | none
+          {find: 'c', filter: {a: 1}, limit: 1}         | 0   | false | none
+          {delete: 'c', deletes: [{q: {}, limit: 1}]}   | 0   | false | luck
+          {delete: 'c', deletes: [{q: {}, limit: 0}]}   | 0   | false | none
+          {findAndModify: 'c', sort: {a: 1}}            | 0   | false | none
+          """)
+  void toleranceIsNarrow(String request, long nulls, boolean isCostlyWithoutLimit, String word) {
+    CostTolerance.Excess excess =
+        new CostTolerance.Excess(
+            new Query(BsonDocument.parse(request)),
+            new Cost(1000, 0, false, "IXSCAN { a: 1 }"),
+            new Cost(1000, 900, false, "IXSCAN {\"a\": 1}"),
+            new Further(nulls, isCostlyWithoutLimit));
+    assertThat(CostTolerance.covering(excess).orElse("none")).contains(word);
+  }
+
+  @Test
+  void aSeedAlwaysGivesTheSameRequests() {
+    Workload one = new Workload(1);
+    Workload other = new Workload(1);
+    assertThat(one.indexes()).isEqualTo(other.indexes());
+    for (int shape = 0; shape < 500; shape++) {
+      assertThat(one.nextShape("REQUEST")).isEqualTo(other.nextShape("REQUEST"));
+    }
+  }
+
+  @Test
+  void everyRuleIsUsed() {
+    assertThat(
+            Workload.RULES
+                .reachableFrom(
+                    "REQUEST",
+                    "INDEXES",
+                    "INDEXES_OF_USERS",
+                    "IN_ADDRESS",
+                    "IN_ITEMS",
+                    "PLAIN_RANGE")
+                .keySet())
+        .containsExactlyInAnyOrderElementsOf(Workload.RULES.names());
+  }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+
+/** Compares the workloads of seeds, and keeps shrunk examples of each kind of difference. */
+final class CostSearch {
+  private static final int MAX_SHRINK_ATTEMPTS = 150;
+  private static final Duration FREE_SHRINKING = Duration.ofSeconds(10);
+
+  /** Keeps a join small, so shrinking leaves it. */
+  private static final Pattern FEW_JOINED =
+      Pattern.compile("\\$match: \\{_id: \\{\\$gte: \\d+, \\$lte");
+
+  /** Shrinking can make a join large in other ways. */
+  private static final BsonInt32 MAX_MILLIS_OF_ATTEMPT = new BsonInt32(1000);
+
+  /** The requests of one shape, up to the one that differs. */
+  private record Finding(List<BsonDocument> requests, CostComparison.Verdict verdict) {}
+
+  private final CostComparison comparison;
+  private final int examplesPerKind;
+  private final Map<String, Integer> passed = new TreeMap<>();
+  private final Map<String, Integer> differences = new TreeMap<>();
+  private final Map<String, Integer> shown = new HashMap<>();
+  private final Consumer<String> examples;
+
+  /** Shrinking may take half as long as searching. */
+  private long nanosToShrink = FREE_SHRINKING.toNanos();
+
+  CostSearch(CostComparison comparison, int examplesPerKind, Consumer<String> examples) {
+    this.examples = examples;
+    this.comparison = comparison;
+    this.examplesPerKind = examplesPerKind;
+  }
+
+  /** Loads the collections of a seed, and judges the requests of its first shapes. */
+  void compare(long seed, String rule, int shapes) {
+    try {
+      long start = System.nanoTime();
+      Workload workload = new Workload(seed);
+      List<Workload.Index> indexes = comparison.load(workload);
+      List<Finding> findings = new ArrayList<>();
+      for (int shape = 0; shape < shapes; shape++) {
+        judge(workload.nextShape(rule)).ifPresent(findings::add);
+      }
+      nanosToShrink += (System.nanoTime() - start) / 2;
+      // only now, since shrinking changes the plan caches
+      findings.sort(Comparator.comparing(finding -> !isAboutAnswer(finding)));
+      findings.forEach(finding -> keep(finding, seed, indexes));
+    } catch (RuntimeException | AssertionError failure) {
+      throw new AssertionError("failed with -Dseed=" + seed + " after\n" + report(), failure);
+    }
+  }
+
+  private Optional<Finding> judge(List<BsonDocument> requests) {
+    for (int i = 0; i < requests.size(); i++) {
+      CostComparison.Verdict verdict = comparison.judge(requests.get(i), true);
+      (verdict.differs() ? differences : passed).merge(verdict.name(), 1, Integer::sum);
+      if (verdict.differs()) {
+        return Optional.of(new Finding(requests.subList(0, i + 1), verdict));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isAboutAnswer(Finding finding) {
+    return finding.verdict.name().startsWith("answer");
+  }
+
+  /** Without time to shrink, only the first of a kind is shown, as it is. */
+  private void keep(Finding finding, long seed, List<Workload.Index> indexes) {
+    String kind = finding.verdict.name();
+    if (shown.getOrDefault(kind, 0) >= (nanosToShrink > 0 ? examplesPerKind : 1)) {
+      return;
+    }
+    shown.merge(kind, 1, Integer::sum);
+    long start = System.nanoTime();
+    String example =
+        nanosToShrink > 0 ? shrunk(finding, indexes) : "  not shrunk\n" + text(finding);
+    nanosToShrink -= System.nanoTime() - start;
+    examples.accept(kind + ", with -Dseed=" + seed + "\n" + example);
+  }
+
+  private String shrunk(Finding finding, List<Workload.Index> indexes) {
+    Optional<Finding> again =
+        repeated(finding, List.of(finding.requests.getLast()))
+            .or(() -> repeated(finding, finding.requests));
+    if (again.isEmpty()) {
+      return "  not with empty plan caches\n" + text(finding);
+    }
+    List<BsonDocument> requests =
+        Shrinker.shrink(
+            again.get().requests, MAX_SHRINK_ATTEMPTS, part -> repeated(finding, part).isPresent());
+    Finding least = repeated(finding, requests).orElse(again.get());
+    List<Workload.Index> needed = new ArrayList<>(indexes);
+    String text = Values.text(new BsonArray(least.requests));
+    needed.removeIf(
+        index ->
+            !text.contains(index.collection())
+                && !index.collection().equals("orders")
+                && !text.contains("united"));
+    List<Workload.Index> hidden = new ArrayList<>();
+    for (Workload.Index index : List.copyOf(needed)) {
+      comparison.hide(index, true);
+      Optional<Finding> without = repeated(finding, least.requests);
+      if (without.isPresent()) {
+        least = without.get();
+        needed.remove(index);
+        hidden.add(index);
+      } else {
+        comparison.hide(index, false);
+      }
+    }
+    hidden.forEach(index -> comparison.hide(index, false));
+    return "  indexes: " + needed + "\n" + text(least);
+  }
+
+  /** The difference of these requests, if it is of the same kind. */
+  private Optional<Finding> repeated(Finding finding, List<BsonDocument> requests) {
+    if (requests.stream().anyMatch(each -> hasLostItsBound(each, finding))) {
+      return Optional.empty();
+    }
+    List<BsonDocument> limited =
+        requests.stream()
+            .map(each -> each.clone().append("maxTimeMS", MAX_MILLIS_OF_ATTEMPT))
+            .toList();
+    return Optional.of(comparison.replay(limited, isAboutAnswer(finding)))
+        .filter(verdict -> verdict.name().equals(finding.verdict.name()))
+        .map(verdict -> new Finding(requests, verdict));
+  }
+
+  private static boolean hasLostItsBound(BsonDocument request, Finding finding) {
+    return FEW_JOINED.matcher(Values.text(finding.requests.getLast())).find()
+        && !FEW_JOINED.matcher(Values.text(request)).find();
+  }
+
+  private static String text(Finding finding) {
+    return finding.requests.stream()
+            .map(request -> "  %.900s\n".formatted(Values.text(request)))
+            .collect(Collectors.joining())
+        + finding.verdict.detail();
+  }
+
+  boolean hasFound() {
+    return !differences.isEmpty();
+  }
+
+  /** How many requests were judged in which way. */
+  String report() {
+    return passed
+        + differences.entrySet().stream()
+            .map(kind -> "\n" + kind.getValue() + " x " + kind.getKey())
+            .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonNull;
+
+/** All the ways in which a request may cost more. Each quotes {@code docs/indexes.md}. */
+record CostTolerance(String quote, Predicate<Excess> test) {
+  /** Sends further requests to both servers. */
+  interface Probe {
+    long count(BsonDocument count);
+
+    boolean costsTooMuch(BsonDocument request);
+  }
+
+  /** A request that costs too much. */
+  record Excess(Query query, Cost mongod, Cost tapdb, Probe probe) {}
+
+  static final List<CostTolerance> ALL =
+      List.of(
+          new CostTolerance(
+              "A key does not tell null from a missing field", CostTolerance::readsNulls),
+          new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky));
+
+  private static final Pattern INDEXED = Pattern.compile("([\\w.]+): -?1");
+
+  static Optional<String> covering(Excess excess) {
+    return ALL.stream()
+        .filter(each -> each.test.test(excess))
+        .map(CostTolerance::quote)
+        .findFirst();
+  }
+
+  /** MongoDB returns values from keys, and TapDB's excess is the matches with null in these. */
+  private static boolean readsNulls(Excess excess) {
+    Query query = excess.query;
+    Cost mongod = excess.mongod;
+    Cost tapdb = excess.tapdb;
+    boolean skipsKeys = mongod.plan().contains("DISTINCT_SCAN");
+    if (tapdb.keys() == 0 || (mongod.documents() > 0 && !skipsKeys)) {
+      return false;
+    }
+    String returned = returned(query);
+    List<BsonDocument> nulls =
+        INDEXED
+            .matcher(mongod.plan())
+            .results()
+            .map(found -> found.group(1))
+            .filter(path -> Pattern.compile("[ {$\"]" + path + "[:\"]").matcher(returned).find())
+            .map(path -> new BsonDocument(path, BsonNull.VALUE))
+            .toList();
+    if (nulls.isEmpty()) {
+      return false;
+    }
+    BsonArray both =
+        new BsonArray(List.of(query.filter(), new BsonDocument("$or", new BsonArray(nulls))));
+    long read =
+        Math.min(
+            tapdb.documents(),
+            excess.probe.count(query.as("count", "query", new BsonDocument("$and", both))));
+    return new Cost(
+            tapdb.keys() - (skipsKeys ? read : 0),
+            tapdb.documents() - read,
+            tapdb.sorts(),
+            tapdb.plan())
+        .excessOver(mongod)
+        .isEmpty();
+  }
+
+  /** The text of the parts of a request that name the fields of its results. */
+  private static String returned(Query query) {
+    return Stream.concat(
+            Stream.of("key", "projection")
+                .filter(query.request()::containsKey)
+                .map(query.request()::get),
+            query.stages().stream()
+                .filter(stage -> !stage.containsKey("$match") && !stage.containsKey("$sort")))
+        .map(Values::text)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** It stops at the first matches in no order, and finding all of them costs no more. */
+  private static boolean isUnlucky(Excess excess) {
+    Query query = excess.query;
+    return query.limitsUnsorted()
+        && (query.writesOne() || Values.text(query.filter()).contains("$or:"))
+        && !excess.probe.costsTooMuch(query.unlimited());
+  }
+}

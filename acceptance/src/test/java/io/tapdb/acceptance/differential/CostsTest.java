@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tapdb.perf.product.MongoDb;
+import io.tapdb.perf.product.ServerSet;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.bson.BsonDocument;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: no request examines much more than on MongoDB, and no plan changes an answer. Method: both
+ * hold the same large collections, get the same generated requests, and their profilers are
+ * compared. Without {@code TAPDB_MONGOD} the test is skipped.
+ */
+class CostsTest {
+  private static final int SEEDS = 3;
+  private static final int SHAPES = Integer.getInteger("shapes", 200);
+
+  @TempDir private Path directory;
+
+  /** What is done with both servers. */
+  private interface Trial {
+    void run(CostComparison comparison, ProfiledServer node);
+  }
+
+  /** Always the same seeds, or fewer on a slow machine. */
+  @Test
+  @Tag("full")
+  void aFewWorkloadsCostNoMore() throws IOException {
+    long seeds = Long.getLong("seeds", Long.getLong("seed") == null ? SEEDS : 1);
+    withServers(
+        (comparison, node) -> {
+          findsPlantedFaults(comparison, node);
+          search(comparison, Duration.ofSeconds(25), seeds);
+        });
+  }
+
+  @Test
+  @Tag("soak")
+  void anHourOfWorkloadsCostsNoMore() throws IOException {
+    Duration length = Duration.ofMinutes(Long.getLong("minutes", 60));
+    withServers(
+        (comparison, node) -> search(comparison, length, Long.getLong("seeds", Long.MAX_VALUE)));
+  }
+
+  private static void search(CostComparison comparison, Duration length, long maxSeeds) {
+    CostSearch search =
+        new CostSearch(comparison, Integer.getInteger("examples", 2), System.out::println);
+    boolean keepsGoing = Boolean.getBoolean("keepGoing");
+    long first = Long.getLong("seed", 1);
+    long seed = first;
+    long end = System.nanoTime() + length.toNanos();
+    do {
+      search.compare(seed++, System.getProperty("rule", "REQUEST"), SHAPES);
+    } while (seed - first < maxSeeds
+        && System.nanoTime() < end
+        && (keepsGoing || !search.hasFound()));
+    String report = "seeds " + first + " to " + (seed - 1) + ": " + search.report();
+    if (search.hasFound()) {
+      throw new AssertionError(report);
+    }
+    System.out.println(report);
+  }
+
+  /** A needless scan, and a bound that leaves out its own value. */
+  private static void findsPlantedFaults(CostComparison comparison, ProfiledServer node) {
+    List<String> examples = new ArrayList<>();
+    node.plant(request -> new Query(request).scanning());
+    CostSearch search = new CostSearch(comparison, 1, examples::add);
+    search.compare(1, "PLAIN_RANGE", 1);
+    assertThat(examples)
+        .singleElement()
+        .asString()
+        .contains("documents of find: COLLSCAN against IXSCAN", "indexes: []")
+        .doesNotContain("projection");
+    node.plant(request -> BsonDocument.parse(request.toJson().replace("$gte", "$gt")));
+    BsonDocument range = BsonDocument.parse("{find: 'orders', filter: {_id: {$gte: 5, $lt: 9}}}");
+    assertThat(comparison.judge(range, true).name()).startsWith("answer of find: not a scan's");
+    assertThat(comparison.judge(range, false).name()).startsWith("answer of find: not MongoDB's");
+    node.plant(request -> request);
+  }
+
+  private void withServers(Trial trial) throws IOException {
+    assumeTrue(MongoDb.installed().isPresent(), MongoDb.MISSING);
+    try (ServerSet mongod = Servers.mongod(directory);
+        ServerSet node = Servers.node(directory);
+        ProfiledServer onMongod = new ProfiledServer(mongod.process(0).port());
+        ProfiledServer onNode = new ProfiledServer(node.process(0).port())) {
+      trial.run(new CostComparison(onMongod, onNode), onNode);
+    }
+  }
+}
