@@ -5,7 +5,7 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -15,14 +15,12 @@ import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
-import io.tapdb.document.filter.PathFilter;
-import java.util.Set;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.MovedFilters;
 
 /** {@code $group}: one row per distinct key. A missing key counts as null. */
 record Group(Value specification, Expression id, GroupFields fields, Collation collation)
     implements Stage {
-  private static final Set<String> COMPARISONS = Set.of("$eq", "$in", "$gt", "$gte", "$lt", "$lte");
-
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
@@ -65,19 +63,17 @@ record Group(Value specification, Expression id, GroupFields fields, Collation c
     return true;
   }
 
-  /** A comparison of the key decides alike for all rows of a group. */
   @Override
-  public FieldPath sourceOf(PathFilter condition) {
-    // other operators can tell equal values apart, or null from a missing field
-    boolean compares =
-        COMPARISONS.contains(condition.operator())
-            && condition.intervals() != null
-            && condition.intervals().isExact()
-            && !condition.intervals().overlap(BsonTypes.REGEX)
-            && !condition.intervals().contains(Value.NULL);
-    return compares && condition.path().text().equals("_id")
-        ? FieldRenames.source(specification.doc().get("_id"), condition.path())
-        : null;
+  public Filter before(Filter condition, WorkMeter meter) {
+    Filter moved = MovedFilters.renamed(condition, path -> inKey(path, meter), meter);
+    return moved != null && Conditions.keepsGroupsWhole(moved, collation) ? moved : null;
+  }
+
+  /** The path in the input for one in a part of the key that copies a field; or null. */
+  private FieldPath inKey(FieldPath path, WorkMeter meter) {
+    FieldRenames.Copy copy =
+        path.first().equals("_id") ? FieldRenames.find(specification.doc(), path, meter) : null;
+    return copy != null && copy.source().isLast() && copy.depth() <= 2 ? copy.inInput() : null;
   }
 
   @Override

@@ -16,6 +16,9 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ParseCost;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
+import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.Filter;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -64,6 +67,7 @@ final class Lookup implements Stage {
   public Rows apply(Rows input, StageContext stageContext) {
     return new TransformedRows(input, stageContext.operation()) {
       private final Variables variables = new Variables(stageContext.operation());
+      private final Run run = start(Always.TRUE, stageContext);
       private final boolean constant = isConstant();
       private Value kept;
 
@@ -79,11 +83,20 @@ final class Lookup implements Stage {
       private Value read(Doc row) {
         // only reading shows which views are joined, at any depth
         long randomReads = stageContext.collections().randomReads();
-        Value joined = joined(row, variables, stageContext);
+        Value joined = joined(run.matches(row), variables, stageContext);
         boolean repeats = constant && randomReads == stageContext.collections().randomReads();
         boolean keeps = repeats && joined.length() <= stageContext.memoryBytes();
         kept = keeps && memory().tryResize(joined.length()) ? joined : null;
+        if (kept != null) {
+          run.close();
+        }
         return joined;
+      }
+
+      @Override
+      public void close() {
+        run.close();
+        super.close();
       }
     };
   }
@@ -93,20 +106,53 @@ final class Lookup implements Stage {
     return fixed != null && !arguments.hasFields() && !Pipeline.mayBeRandom(arguments.pipeline());
   }
 
-  /** Whether the stage unwinds the array that this one fills again for each row. */
+  /** Whether the stage unwinds the array that this one fills. */
   boolean fills(Unwind unwind) {
-    return unwind.path().text().equals(arguments.as().text()) && !isConstant();
+    return unwind.path().text().equals(arguments.as().text());
   }
 
-  /** The documents that a row is joined with. */
-  Rows matches(Doc row, Variables variables, StageContext stageContext) {
-    QueryMemory.Part memory = stageContext.operation().queryMemory().part("$lookup");
-    try {
-      Pipeline pipeline = pipelineFor(row, variables, memory);
-      return new Matches(stageContext.collections().read(arguments.from(), pipeline), memory);
-    } catch (RuntimeException failed) {
-      memory.close();
-      throw failed;
+  /** Begins to join rows with the documents that also match a filter. */
+  Run start(Filter wanted, StageContext stageContext) {
+    return new Run(wanted, stageContext);
+  }
+
+  /** The joins of one run of the pipeline. */
+  final class Run implements AutoCloseable {
+    private final List<Stage> appended;
+    private final StageContext stageContext;
+    private final Variables variables;
+    private final RepeatedRows repeated;
+
+    private Run(Filter wanted, StageContext stageContext) {
+      this.appended = wanted == Always.TRUE ? List.of() : List.of(new Match(wanted));
+      this.stageContext = stageContext;
+      this.variables = new Variables(stageContext.operation());
+      this.repeated =
+          new RepeatedRows(arguments.from(), arguments.variables().keySet(), stageContext);
+    }
+
+    /** The documents that a row is joined with. */
+    Rows matches(Doc row) {
+      QueryMemory.Part memory = stageContext.operation().queryMemory().part("$lookup");
+      try {
+        Pipeline pipeline = pipelineFor(row, variables, memory);
+        if (!appended.isEmpty()) {
+          pipeline = pipeline.followedBy(appended, variables.meter());
+        }
+        return new Matches(
+            arguments.hasFields()
+                ? stageContext.collections().read(arguments.from(), pipeline)
+                : repeated.read(pipeline),
+            memory);
+      } catch (RuntimeException failed) {
+        memory.close();
+        throw failed;
+      }
+    }
+
+    @Override
+    public void close() {
+      repeated.close();
     }
   }
 
@@ -148,10 +194,10 @@ final class Lookup implements Stage {
     return pipeline;
   }
 
-  private Value joined(Doc row, Variables variables, StageContext stageContext) {
+  private Value joined(Rows matches, Variables variables, StageContext stageContext) {
     DocWriter array = DocWriter.array();
-    try (MemoryClaim claim = new MemoryClaim(stageContext.operation());
-        Rows rows = matches(row, variables, stageContext)) {
+    try (Rows rows = matches;
+        MemoryClaim claim = new MemoryClaim(stageContext.operation())) {
       for (Doc found = rows.next(); found != null; found = rows.next()) {
         variables.countStep();
         if ((long) array.size() + found.length() > MAX_RESULT_BYTES) {

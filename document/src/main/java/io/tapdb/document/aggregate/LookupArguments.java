@@ -183,6 +183,7 @@ final class LookupArguments {
         rest.hasSource() ? 1 : 0,
         new Match(LocalValues.matching(foreignField, values, context.expressions())));
 
-    return Pipeline.of(stages);
+    return Pipeline.of(
+        PipelineOptimizer.arrange(stages, context.expressions().operation().meter()));
   }
 }

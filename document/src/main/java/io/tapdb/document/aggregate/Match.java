@@ -4,21 +4,45 @@ package io.tapdb.document.aggregate;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
-/** {@code $match}: the rows that match a filter. */
-record Match(Filter filter) implements Stage {
+/**
+ * {@code $match}: the rows that match a filter.
+ *
+ * @param copied the conditions of which a part, or a weaker form, has been put further ahead
+ */
+record Match(Filter filter, Set<Filter> copied) implements Stage {
+  Match(Filter filter) {
+    this(filter, Set.of());
+  }
+
   static Stage parse(Value specification, PipelineContext context) {
     if (!specification.isDocument()) {
       throw new TapdbException(
           QueryErrorCode.MATCH_NOT_OBJECT, "the match filter must be an expression in an object");
     }
     return new Match(Filters.parseForMatch(specification.doc(), context.expressions()));
+  }
+
+  /** This filter and the next as one. */
+  Match and(Match next, WorkMeter meter) {
+    meter.count((long) Long.BYTES * (filter.children().size() + next.filter.children().size()));
+    if (filter == Always.TRUE || next.filter == Always.TRUE) {
+      return filter == Always.TRUE ? next : this;
+    }
+    Set<Filter> both = new HashSet<>(copied);
+    both.addAll(next.copied);
+    return new Match(Filters.and(List.of(filter, next.filter)), both);
   }
 
   @Override

@@ -111,15 +111,19 @@ public final class Pipeline {
     return ExpressionText.mentions(stages, "$rand") || ExpressionText.mentions(stages, "$sample");
   }
 
-  /** A pipeline of these stages, optimized. */
+  /** A pipeline of stages that are optimized already, such as the end of another. */
   static Pipeline of(List<Stage> stages) {
-    return new Pipeline(PipelineOptimizer.arrange(stages, WorkMeter.NONE));
+    return new Pipeline(stages);
   }
 
   /** The stages of this pipeline and then those of another, optimized together. */
   public Pipeline followedBy(Pipeline rest, WorkMeter meter) {
+    return followedBy(rest.stages, meter);
+  }
+
+  Pipeline followedBy(List<Stage> rest, WorkMeter meter) {
     List<Stage> both = new ArrayList<>(stages);
-    both.addAll(rest.stages);
+    both.addAll(rest);
     checkSource(both);
     return new Pipeline(PipelineOptimizer.arrange(both, meter));
   }

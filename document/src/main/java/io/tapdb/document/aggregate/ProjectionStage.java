@@ -5,6 +5,7 @@ import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -14,6 +15,8 @@ import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Variables;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.MovedFilters;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.projection.Projection;
 import java.util.ArrayList;
@@ -107,12 +110,38 @@ record ProjectionStage(String name, Value specification, Projection projection) 
     return projection.keeps(path);
   }
 
-  /** A field that is only another name for one at the top of the input. */
   @Override
-  public FieldPath sourceOf(PathFilter condition) {
-    FieldPath path = condition.path();
+  public Filter before(Filter condition, WorkMeter meter) {
+    return MovedFilters.renamed(condition, this::sourceOf, meter);
+  }
+
+  /** Where the input has the very same value: only a copy from top to top ignores all arrays. */
+  private FieldPath sourceOf(FieldPath path) {
+    if (keeps(Sort.beforeNumber(path))) {
+      return path;
+    }
+    FieldRenames.Copy copy = copyAt(path);
+    return copy != null && copy.depth() == 1 && copy.source().isLast() ? copy.inInput() : null;
+  }
+
+  @Override
+  public FieldPath impliedAt(PathFilter condition) {
+    FieldRenames.Copy copy = copyAt(condition.path());
+    if (copy == null || !Conditions.needsValue(condition) || Conditions.hasNumber(copy.source())) {
+      return null;
+    }
+    // a dotted source makes an array of what it gathers, which the input does not have
+    boolean holds =
+        copy.source().isLast()
+            || (Conditions.findsScalars(condition)
+                && copy.depth() == condition.path().size()
+                && !condition.operator().equals("$elemMatch"));
+    return holds ? copy.inInput() : null;
+  }
+
+  private FieldRenames.Copy copyAt(FieldPath path) {
     return specification.isDocument()
-        ? FieldRenames.source(projection.meter().field(specification.doc(), path.first()), path)
+        ? FieldRenames.find(specification.doc(), path, projection.meter())
         : null;
   }
 

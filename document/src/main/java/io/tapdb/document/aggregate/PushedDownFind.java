@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Always;
-import io.tapdb.document.filter.And;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.MovedFilters;
 import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.sort.SortPattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The part of a pipeline that can be pushed down to a collection as a find.
@@ -25,7 +28,7 @@ public record PushedDownFind(
     Filter filter, SortPattern sort, long skip, long limit, Dependencies needed, Pipeline rest) {
 
   static PushedDownFind of(List<Stage> arranged) {
-    List<Stage> stages = metadataAfterFind(sortedById(arranged));
+    List<Stage> stages = metadataAfterFind(arranged);
     int at = 0;
     Filter filter = Always.TRUE;
     SortPattern sort = null;
@@ -53,6 +56,21 @@ public record PushedDownFind(
     }
     Pipeline rest = Pipeline.of(stages.subList(at, stages.size()));
     return new PushedDownFind(filter, sort, skip, limit, rest.dependencies(), rest);
+  }
+
+  /**
+   * The same with a later sort as its own, where that may save work.
+   *
+   * @param indexed whether an index of the collection has that path as a field
+   */
+  public PushedDownFind withIndexOrder(Predicate<FieldPath> indexed, WorkMeter meter) {
+    return SortIntoFind.apply(this, indexed, meter);
+  }
+
+  /** The size of the sample that is all that is needed of the collection; 0 if there is none. */
+  public long sampleSize() {
+    boolean whole = sort == null && takesAll() && filter == Always.TRUE;
+    return whole && next() instanceof Sample sample ? sample.size() : 0;
   }
 
   /** Whether every document that matches goes to the remaining stages. */
@@ -95,8 +113,7 @@ public record PushedDownFind(
     }
     List<Filter> found = new ArrayList<>();
     List<Filter> later = new ArrayList<>();
-    for (Filter part :
-        match.filter() instanceof And and ? and.children() : List.of(match.filter())) {
+    for (Filter part : MovedFilters.conjuncts(match.filter())) {
       boolean waits = Filters.readsMetadata(part) && SearchFilters.of(part).isEmpty();
       (waits ? later : found).add(part);
     }
@@ -104,40 +121,5 @@ public record PushedDownFind(
     split.set(0, new Match(Filters.and(found)));
     split.add(1, new Match(Filters.and(later)));
     return split;
-  }
-
-  /**
-   * Moves a sort by {@code _id} before the projections at the start of the pipeline, since the
-   * {@code _id} index provides that order. Other sorts may have to hold their rows in memory, where
-   * projected rows are smaller; so may this one after a filter that can choose another index.
-   */
-  private static List<Stage> sortedById(List<Stage> stages) {
-    int first = !stages.isEmpty() && stages.getFirst() instanceof Match ? 1 : 0;
-    int at = first;
-    while (at < stages.size()
-        && stages.get(at) instanceof ProjectionStage projecting
-        && projecting.keeps("_id")) {
-      at++;
-    }
-    if (at == first
-        || at == stages.size()
-        || !sortsById(stages.get(at))
-        || (stages.getFirst() instanceof Match match && !readsOnlyId(match))) {
-      return stages;
-    }
-    List<Stage> moved = new ArrayList<>(stages);
-    moved.add(first, moved.remove(at));
-    return moved;
-  }
-
-  private static boolean readsOnlyId(Match match) {
-    Dependencies read = Filters.dependencies(match.filter());
-    return !read.isWhole() && read.paths().stream().allMatch("_id"::equals);
-  }
-
-  private static boolean sortsById(Stage stage) {
-    return stage instanceof Sort sort
-        && sort.pattern().parts().size() == 1
-        && sort.pattern().parts().getFirst().path().text().equals("_id");
   }
 }

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
@@ -16,7 +17,9 @@ import io.tapdb.document.expression.ExpressionParser;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
+import io.tapdb.document.filter.PathFilter;
 import java.util.Map;
+import java.util.Set;
 
 /** {@code $redact}: an expression decides for each level of a row whether it is kept. */
 final class Redact implements Stage {
@@ -110,6 +113,15 @@ final class Redact implements Stage {
   public boolean addDependencies(Dependencies needed) {
     needed.addWhole();
     return false;
+  }
+
+  /** The stage only removes. */
+  @Override
+  public FieldPath impliedAt(PathFilter condition) {
+    boolean present = Set.of("$exists", "$type").contains(condition.operator());
+    return (present ? Conditions.needsValue(condition) : Conditions.findsScalars(condition))
+        ? condition.path()
+        : null;
   }
 
   @Override

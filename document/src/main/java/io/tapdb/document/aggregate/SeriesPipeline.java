@@ -2,6 +2,7 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -49,7 +50,7 @@ public final class SeriesPipeline {
 
   /** Turns a {@code $geoNear} with a key for which there is no index into a scan and a sort. */
   public static PushedDownFind nearWithoutIndex(
-      PushedDownFind find, Predicate<NearFilter> hasIndex) {
+      PushedDownFind find, Predicate<NearFilter> hasIndex, WorkMeter meter) {
     List<Stage> stages = new ArrayList<>(find.rest().stages());
     NearFilter near = SearchFilters.of(find.filter()).near();
     if (near == null
@@ -64,7 +65,13 @@ public final class SeriesPipeline {
     List<Filter> others = find.filter().children().stream().filter(each -> each != near).toList();
     Dependencies needed = new Dependencies();
     needed.addWhole();
-    return new PushedDownFind(Filters.and(others), null, 0, 0, needed, Pipeline.of(stages));
+    return new PushedDownFind(
+        Filters.and(others),
+        null,
+        0,
+        0,
+        needed,
+        Pipeline.of(PipelineOptimizer.arrange(stages, meter)));
   }
 
   /** Whether a stage computes the partition of a window as an object of paths in the meta field. */

@@ -31,6 +31,13 @@ record Sort(SortPattern pattern, long limit) implements Stage {
     return new Sort(pattern, limit == 0 ? count : Math.min(limit, count));
   }
 
+  /** Whether the rows have the same sort keys before that stage as after it. */
+  boolean isSameBefore(Stage stage) {
+    // a projection of a.b drops the scalars from an array in a, which count as null in a sort
+    return !pattern.readsMetadata()
+        && pattern.parts().stream().allMatch(part -> stage.keeps(part.path().first()));
+  }
+
   @Override
   public Rows apply(Rows input, StageContext context) {
     return new BlockingRows(input, context.operation()) {
@@ -65,7 +72,7 @@ record Sort(SortPattern pattern, long limit) implements Stage {
   }
 
   /** The path up to its first array index. */
-  private static String beforeNumber(FieldPath path) {
+  static String beforeNumber(FieldPath path) {
     int parts = 1;
     while (parts < path.size() && FieldPath.arrayIndex(path.part(parts)) < 0) {
       parts++;

@@ -2,9 +2,11 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Rows;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.PathFilter;
 
 /**
@@ -32,10 +34,18 @@ public interface Stage {
   }
 
   /**
-   * The path in the input at which a condition on the output can be tested instead; null if there
-   * is none. Only asked for conditions on paths that the stage does not {@linkplain #keeps keep}.
+   * The filter of the input that has the same effect as this one of the output; null if there is
+   * none. Only asked for filters on paths that the stage does not {@linkplain #keeps keep}.
    */
-  default FieldPath sourceOf(PathFilter condition) {
+  default Filter before(Filter condition, WorkMeter meter) {
+    return null;
+  }
+
+  /**
+   * A path in the input at which a condition holds for all rows whose output meets it; or null.
+   * Only asked for paths that the stage does not keep.
+   */
+  default FieldPath impliedAt(PathFilter condition) {
     return null;
   }
 

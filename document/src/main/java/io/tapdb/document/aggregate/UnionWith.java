@@ -11,14 +11,22 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import java.util.ArrayList;
 import java.util.List;
 
-/** {@code $unionWith}: the rows, followed by those of another collection. */
-record UnionWith(Value specification, String collection, Pipeline pipeline) implements Stage {
+/**
+ * {@code $unionWith}: the rows, followed by those of another collection.
+ *
+ * @param appended stages after its pipeline. They are optimized with it only when it runs, so that
+ *     nested unions do not each hold their own copies.
+ */
+record UnionWith(Value specification, String collection, Pipeline pipeline, List<Stage> appended)
+    implements Stage {
   static Stage parse(Value specification, PipelineContext context) {
     PipelineContext inside = context.deeper(QueryErrorCode.UNION_WITH_STAGE);
     if (specification.isString()) {
-      return new UnionWith(specification, specification.string(), Pipeline.of(List.of()));
+      return new UnionWith(
+          specification, specification.string(), Pipeline.of(List.of()), List.of());
     }
     if (!specification.isDocument()) {
       throw new TapdbException(
@@ -59,7 +67,14 @@ record UnionWith(Value specification, String collection, Pipeline pipeline) impl
           "$unionWith stage without explicit collection must have a pipeline with $documents as"
               + " first stage");
     }
-    return new UnionWith(specification, collection, pipeline);
+    return new UnionWith(specification, collection, pipeline, List.of());
+  }
+
+  /** The same with one more stage for the rows of the other collection. */
+  UnionWith followedBy(Stage stage) {
+    List<Stage> more = new ArrayList<>(appended);
+    more.add(stage);
+    return new UnionWith(specification, collection, pipeline, more);
   }
 
   @Override
@@ -80,7 +95,10 @@ record UnionWith(Value specification, String collection, Pipeline pipeline) impl
           }
           // views that branch would otherwise keep a scan open for each leaf
           closeInput();
-          other = context.collections().read(collection, pipeline);
+          other =
+              context
+                  .collections()
+                  .read(collection, pipeline.followedBy(appended, operation().meter()));
         }
         step();
         Doc row = other.next();
@@ -109,6 +127,13 @@ record UnionWith(Value specification, String collection, Pipeline pipeline) impl
 
   @Override
   public Doc describe() {
-    return new DocWriter().put("$unionWith", specification).build();
+    if (appended.isEmpty()) {
+      return new DocWriter().put("$unionWith", specification).build();
+    }
+    DocWriter writer = new DocWriter().open("$unionWith").put("coll", collection);
+    writer.openArray("pipeline");
+    pipeline.stages().forEach(stage -> writer.add(stage.describe()));
+    appended.forEach(stage -> writer.add(stage.describe()));
+    return writer.close().close().build();
   }
 }

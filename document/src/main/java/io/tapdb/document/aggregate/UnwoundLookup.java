@@ -7,17 +7,21 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ValueLimits;
-import io.tapdb.document.expression.Variables;
+import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 
 /**
  * A {@code $lookup} and the {@code $unwind} of its result as one stage. The array is never built,
  * so a row can be joined with any number of documents.
+ *
+ * @param wanted what the joined documents must match besides
  */
-record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
+record UnwoundLookup(Lookup lookup, Unwind unwind, Filter wanted) implements Stage {
   @Override
   public Rows apply(Rows input, StageContext context) {
     return new TransformedRows(input, context.operation()) {
-      private final Variables variables = new Variables(context.operation());
+      private final Lookup.Run run = lookup.start(wanted, context);
       private Doc row;
       private Rows matches;
       private long index;
@@ -44,7 +48,7 @@ record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
         row = next == null ? null : next.compact();
         index = 0;
         memory().resize(row == null ? 0 : row.length());
-        matches = row == null ? null : lookup.matches(row, variables, context);
+        matches = row == null ? null : run.matches(row);
         return row != null;
       }
 
@@ -58,6 +62,7 @@ record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
       @Override
       public void close() {
         closeMatches();
+        run.close();
         super.close();
       }
     };
@@ -79,6 +84,7 @@ record UnwoundLookup(Lookup lookup, Unwind unwind) implements Stage {
         .open("$lookup")
         .copyAll(lookup.describe().get("$lookup").doc())
         .put("unwinding", unwind.describe().get("$unwind"))
+        .put("matching", wanted == Always.TRUE ? Value.MISSING : Value.of(Filters.describe(wanted)))
         .close()
         .build();
   }

@@ -43,6 +43,20 @@ final class ExpressionFilter implements Filter {
     return !needed.metadata().isEmpty();
   }
 
+  Value text() {
+    return text;
+  }
+
+  /** Another expression with the same variables. */
+  ExpressionFilter with(Value other) {
+    return new ExpressionFilter(other, context.apart(), randomness);
+  }
+
+  boolean isConstantArray(Value operand) {
+    Value constant = ExpressionParser.parse(operand, context.apart()).constant();
+    return constant != null && constant.isArray();
+  }
+
   boolean readsMetadata() {
     return readsMetadata;
   }

@@ -11,7 +11,6 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** Parses filters, and analyses whole ones. */
 public final class Filters {
@@ -72,30 +71,6 @@ public final class Filters {
     StringBuilder shape = new StringBuilder();
     filter.shape(shape);
     return shape.toString();
-  }
-
-  /**
-   * The same conditions at other paths.
-   *
-   * @param paths gives the new path of a condition, or null if it cannot be moved
-   * @return null unless the filter is made of conditions on paths, and all can be moved
-   */
-  public static Filter moved(Filter filter, Function<PathFilter, FieldPath> paths) {
-    if (filter instanceof PathFilter leaf) {
-      FieldPath path = paths.apply(leaf);
-      return path == null ? null : leaf.at(path);
-    }
-    List<Filter> moved = new ArrayList<>();
-    filter.children().forEach(child -> moved.add(moved(child, paths)));
-    if (moved.contains(null)) {
-      return null;
-    }
-    return switch (filter) {
-      case And and -> new And(moved, and.meter);
-      case Or or -> new Or(moved, or.meter);
-      case Nor nor -> new Nor(moved, nor.meter);
-      default -> null;
-    };
   }
 
   /** The paths that the filter reads. */

@@ -13,6 +13,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -74,8 +75,8 @@ class PipelineTest {
             {$sort: {a: 1}}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$sort: {a: 1}}
             {$project: {b: 1}}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$project: {b: 1}}
             {$project: {b: 1}}, {$match: {c: 2}} | {$project: {b: 1}}, {$match: {c: {$eq: 2}}}
-            {$project: {x: "$b.c"}}, {$match: {x: 2}} | {$project: {x: "$b.c"}}, {$match: {x: {$eq: 2}}}
-            {$addFields: {x: "$b.c"}}, {$match: {a: 1, x: 2}} | {$match: {a: {$eq: 1}}}, {$addFields: {x: "$b.c"}}, {$match: {x: {$eq: 2}}}
+            {$project: {x: "$b.c"}}, {$match: {x: null}} | {$project: {x: "$b.c"}}, {$match: {x: {$eq: null}}}
+            {$addFields: {x: "$b.c"}}, {$match: {a: 1, x: null}} | {$match: {a: {$eq: 1}}}, {$addFields: {x: "$b.c"}}, {$match: {x: {$eq: null}}}
             {$unwind: "$a"}, {$match: {a: 1, b: 2}} | {$match: {b: {$eq: 2}}}, {$unwind: "$a"}, {$match: {a: {$eq: 1}}}
             {$unset: "a"}, {$match: {b: 2}} | {$match: {b: {$eq: 2}}}, {$unset: "a"}
             {$group: {_id: "$a.b"}}, {$match: {_id: 2}} | {$group: {_id: "$a.b"}}, {$match: {_id: {$eq: 2}}}
@@ -84,12 +85,12 @@ class PipelineTest {
             {$addFields: {x: 1}}, {$match: {$expr: {$eq: ["$$ROOT", 1]}}} | {$addFields: {x: 1}}, {$match: {$expr: {$eq: ["$$ROOT", 1]}}}
             {$lookup: {from: "c", pipeline: [], as: "a.b"}}, {$match: {"a.c": 1}} | {$lookup: {from: "c", pipeline: [], as: "a.b"}}, {$match: {"a.c": {$eq: 1}}}
             {$unwind: {path: "$x", includeArrayIndex: "a.b"}}, {$match: {"a.c": 1}} | {$unwind: {path: "$x", includeArrayIndex: "a.b"}}, {$match: {"a.c": {$eq: 1}}}
-            {$unionWith: "c"}, {$match: {$alwaysFalse: 1}} | {$unionWith: "c"}, {$match: {$alwaysFalse: 1}}
+            {$unionWith: "c"}, {$match: {$alwaysFalse: 1}} | {$match: {$alwaysFalse: 1}}, {$unionWith: {coll: "c", pipeline: [{$match: {$alwaysFalse: 1}}]}}
             {$lookup: {from: "c", localField: "a", foreignField: "b", as: "f"}}, {$match: {a: 1}} | {$match: {a: {$eq: 1}}}, {$lookup: {from: "c", localField: "a", foreignField: "b", as: "f"}}
-            {$sort: {a: 1}}, {$project: {a: 1}}, {$skip: 2}, {$limit: 5} | {$sort: {sortKey: {a: 1}, limit: NumberLong(7)}}, {$skip: NumberLong(2)}, {$limit: NumberLong(5)}, {$project: {a: 1}}
+            {$sort: {a: 1}}, {$project: {a: 1}}, {$skip: 2}, {$limit: 5} | {$sort: {sortKey: {a: 1}, limit: NumberLong(7)}}, {$skip: NumberLong(2)}, {$project: {a: 1}}
             {$limit: 5}, {$limit: 3} | {$limit: NumberLong(3)}
             {$skip: 5}, {$skip: 3} | {$skip: NumberLong(8)}
-            {$skip: 5}, {$limit: 3} | {$skip: NumberLong(5)}, {$limit: NumberLong(3)}
+            {$skip: 5}, {$limit: 3} | {$limit: NumberLong(8)}, {$skip: NumberLong(5)}
             """)) {
       assertThat(parse("[" + row[0] + "]").toString())
           .as(row[0])
@@ -129,7 +130,8 @@ class PipelineTest {
             {$project: {a: 1}}, {$sort: {a: 1}} | null
             {$project: {a: 1}}, {$sort: {_id: 1, a: 1}} | null
             """)) {
-      PushedDownFind part = parse("[" + row[0] + "]").findPart();
+      PushedDownFind part =
+          parse("[" + row[0] + "]").findPart().withIndexOrder(path -> true, WorkMeter.NONE);
       assertThat(part.sort() == null ? "null" : part.sort().describe().toString())
           .as(row[0])
           .isEqualTo(value(row[1]).toString());

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.join;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
 import java.util.List;
+import java.util.Map;
 
-/** Returns the records that a {@link JoinTable} has found, without their documents. */
+/** Returns the records that a {@link JoinTable} has found, with the documents that are held. */
 final class HashLookup implements PlanNode {
   private final long[] recordIds;
+  private final Map<Long, Doc> held;
 
-  HashLookup(long[] recordIds) {
+  HashLookup(long[] recordIds, Map<Long, Doc> held) {
+    this.held = held;
     this.recordIds = recordIds;
   }
 
@@ -33,7 +37,7 @@ final class HashLookup implements PlanNode {
         reader.tick();
         memory(reader).resize((long) recordIds.length * Long.BYTES);
         row.recordId = recordIds[at++];
-        row.document = null;
+        row.document = held.get(row.recordId);
         return true;
       }
     };

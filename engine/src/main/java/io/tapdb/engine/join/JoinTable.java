@@ -3,6 +3,7 @@ package io.tapdb.engine.join;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
@@ -49,20 +50,29 @@ final class JoinTable {
   /**
    * Reads the whole collection; null if it needs more memory or cannot be indexed at that path.
    *
+   * @param held its documents, or null
    * @param room whether the table may grow to that size
    */
   static JoinTable build(
-      FieldPath path, Collation collation, Reader reader, long maxBytes, LongPredicate room) {
-    JoinTable table = new JoinTable(collation.metered(reader.operation().meter()), maxBytes, room);
+      FieldPath path,
+      Collation collation,
+      Reader reader,
+      HeldDocuments held,
+      long maxBytes,
+      LongPredicate room) {
+    WorkMeter meter = reader.operation().meter();
+    JoinTable table = new JoinTable(collation.metered(meter), maxBytes, room);
     List<IndexField> fields = List.of(new IndexField(path, false, IndexField.Form.VALUE));
-    Row row = new Row();
-    PlanNode all =
-        reader.collection().isTimeSeries()
-            ? SeriesScan.of(path.first())
-            : new CollectionScan(reader.collection(), null, false);
-    try (Stage scan = all.open(reader)) {
-      while (!table.overflowed && scan.next(row)) {
-        FieldValues.expand(fields, row.document, values -> table.add(values[0], row.recordId));
+    try {
+      if (held == null) {
+        table.addAll(fields, reader);
+      } else {
+        held.documents()
+            .forEach(
+                (id, document) -> {
+                  meter.pass(document.length());
+                  FieldValues.expand(fields, document, values -> table.add(values[0], id));
+                });
       }
     } catch (TapdbException failed) {
       if (failed.code() == ErrorCode.AMBIGUOUS_KEY_FIELD) {
@@ -72,6 +82,19 @@ final class JoinTable {
     }
     Arrays.sort(table.entries, 0, table.size);
     return table.overflowed ? null : table;
+  }
+
+  private void addAll(List<IndexField> fields, Reader reader) {
+    Row row = new Row();
+    PlanNode all =
+        reader.collection().isTimeSeries()
+            ? SeriesScan.of(fields.getFirst().path().first())
+            : new CollectionScan(reader.collection(), null, false);
+    try (Stage scan = all.open(reader)) {
+      while (!overflowed && scan.next(row)) {
+        FieldValues.expand(fields, row.document, values -> add(values[0], row.recordId));
+      }
+    }
   }
 
   private void add(Value value, long recordId) {

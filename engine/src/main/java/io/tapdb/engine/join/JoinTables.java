@@ -2,7 +2,10 @@
 package io.tapdb.engine.join;
 
 import io.tapdb.document.QueryMemory;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.engine.plan.Fetch;
@@ -15,7 +18,9 @@ import io.tapdb.engine.planner.PlanningScope;
 import io.tapdb.engine.planner.Predicates;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -24,7 +29,8 @@ import java.util.UUID;
  * an index that turns out to be of little help.
  *
  * <p>Of several equalities the one to hash is that whose value changes from lookup to lookup. The
- * tables last for one batch, so an idle cursor holds none and the next batch sees newer writes.
+ * tables last for one batch, so the next sees newer writes. Of a small collection the documents are
+ * held too, and those last for as long as it does not change.
  */
 public final class JoinTables {
   /** After so many scans for the same values, a table pays even so. */
@@ -33,9 +39,21 @@ public final class JoinTables {
   private final long maxBytes;
   private final QueryMemory.Part memory;
   private final Map<Field, Lookups> lookups = new HashMap<>();
-  private final Map<UUID, IndexedWork> indexed = new HashMap<>();
+  private final Map<Way, LookupWork> work = new HashMap<>();
+  private final Map<UUID, HeldDocuments> held = new HashMap<>();
+
+  private final Set<UUID> tooLarge = new HashSet<>();
+
+  /** The held collections that were found unchanged, or were read, in this batch. */
+  private final Set<UUID> current = new HashSet<>();
+
+  /** The collections for which a table was built in this batch. */
+  private final Set<UUID> hashed = new HashSet<>();
+
   private long bytes;
   private long scanned;
+
+  private record Way(UUID collection, boolean scans) {}
 
   private record Field(UUID collection, String path) {}
 
@@ -58,11 +76,11 @@ public final class JoinTables {
     }
 
     /** The higher, the more a table is worth; 0 if it is not, or cannot be had. */
-    int worth() {
+    int worth(boolean small) {
       if (tried && table == null) {
         return 0;
       }
-      return varies ? 2 : scans > MAX_REPEATS ? 1 : 0;
+      return varies ? 2 : small || scans > MAX_REPEATS ? 1 : 0;
     }
   }
 
@@ -85,30 +103,33 @@ public final class JoinTables {
    */
   public Candidate plan(Planner planner, boolean scans, Reader reader) {
     PlanningScope scope = planner.scope();
-    long[] records;
-    if (scans) {
-      records = candidates(scope, reader);
-    } else {
-      IndexedWork work =
-          indexed.computeIfAbsent(scope.collection().uuid(), unused -> new IndexedWork());
-      records =
-          work.justifiesTable(reader) && !planner.needsOwnIndex()
-              ? candidates(scope, reader)
-              : null;
-      if (records == null || records.length >= work.keysPerLookup()) {
-        work.begins(reader);
-        return null;
-      }
+    UUID uuid = scope.collection().uuid();
+    if (held.containsKey(uuid) && current.add(uuid) && !held.get(uuid).isCurrent(reader)) {
+      bytes -= held.remove(uuid).bytes();
     }
-    if (records == null) {
+    LookupWork done = work.computeIfAbsent(new Way(uuid, scans), unused -> new LookupWork());
+    // the scan of a time series collection does not count each row
+    boolean free = held.containsKey(uuid) || scope.collection().isTimeSeries();
+    boolean pays = done.justifiesTable(reader, scans) || (scans && free);
+    long[] records =
+        scans || (pays && !planner.needsOwnIndex()) ? candidates(scope, reader, pays) : null;
+    if (records == null || (!scans && records.length >= done.perLookup())) {
+      done.begins(reader);
       return null;
     }
-    PlanNode rows = new Fetch(new HashLookup(records), scope.spec().filter());
+    Map<Long, Doc> documents = held.containsKey(uuid) ? held.get(uuid).documents() : Map.of();
+    PlanNode rows = new Fetch(new HashLookup(records, documents), scope.spec().filter());
     return planner.candidate(new Access("$hash", rows, scope.spec().sort() == null));
   }
 
-  /** The records that may match; null if there is no table for the query, or none yet. */
-  private long[] candidates(PlanningScope scope, Reader reader) {
+  /**
+   * The records that may match; null if there is no table for the query, or none yet.
+   *
+   * @param builds whether a table may be built now
+   */
+  private long[] candidates(PlanningScope scope, Reader reader, boolean builds) {
+    boolean small =
+        !scope.collection().isTimeSeries() && reader.records() <= HeldDocuments.MAX_DOCUMENTS;
     Predicates.Predicate best = null;
     Lookups chosen = null;
     for (Predicates.Predicate each : scope.predicates().all()) {
@@ -116,29 +137,60 @@ public final class JoinTables {
         Field field = new Field(scope.collection().uuid(), each.path().text());
         Lookups known = lookups.computeIfAbsent(field, unused -> new Lookups());
         known.note(each.intervals());
-        if (known.worth() > (chosen == null ? 0 : chosen.worth())) {
+        if (known.worth(small) > (chosen == null ? 0 : chosen.worth(small))) {
           best = each;
           chosen = known;
         }
       }
     }
-    if (chosen != null && !chosen.tried) {
+    if (chosen != null && !chosen.tried && builds) {
       chosen.tried = true;
-      Reader lent = reader.lend();
-      chosen.table =
-          JoinTable.build(
-              best.path(),
-              scope.spec().collation(),
-              lent,
-              maxBytes - bytes,
-              size -> memory.tryResize(bytes + size));
-      scanned += Math.max(0, lent.examined() - 1);
-      bytes += chosen.table == null ? 0 : chosen.table.bytes();
-      memory.resize(bytes);
+      chosen.table = build(best.path(), scope.spec().collation(), reader, small);
     }
     return chosen == null || chosen.table == null
         ? null
         : chosen.table.candidates(best.intervals());
+  }
+
+  private JoinTable build(FieldPath path, Collation collation, Reader reader, boolean small) {
+    UUID uuid = reader.collection().uuid();
+    hashed.add(uuid);
+    if (small && !held.containsKey(uuid) && !tooLarge.contains(uuid)) {
+      hold(reader);
+    }
+    Reader lent = reader.lend();
+    JoinTable table =
+        JoinTable.build(
+            path,
+            collation,
+            lent,
+            held.get(uuid),
+            maxBytes - bytes,
+            size -> memory.tryResize(bytes + size));
+    count(lent, table == null ? 0 : table.bytes());
+    return table;
+  }
+
+  /** Half of the memory is left for the tables. */
+  private void hold(Reader reader) {
+    UUID uuid = reader.collection().uuid();
+    Reader lent = reader.lend();
+    HeldDocuments read =
+        HeldDocuments.read(
+            lent, size -> bytes + size <= maxBytes / 2 && memory.tryResize(bytes + size));
+    count(lent, read == null ? 0 : read.bytes());
+    if (read == null) {
+      tooLarge.add(uuid);
+    } else {
+      held.put(uuid, read);
+      current.add(uuid);
+    }
+  }
+
+  private void count(Reader lent, long moreBytes) {
+    scanned += Math.max(0, lent.examined() - 1);
+    bytes += moreBytes;
+    memory.resize(bytes);
   }
 
   /** The number of documents read so far to build tables. */
@@ -147,10 +199,14 @@ public final class JoinTables {
   }
 
   /** Drops all tables. */
-  public void clear() {
+  public void endBatch() {
     lookups.clear();
-    indexed.clear();
-    memory.close();
-    bytes = 0;
+    current.clear();
+    // the next table has to be justified anew
+    work.keySet().removeIf(way -> hashed.contains(way.collection()));
+    hashed.clear();
+    work.values().forEach(LookupWork::settle);
+    bytes = held.values().stream().mapToLong(HeldDocuments::bytes).sum();
+    memory.resize(bytes);
   }
 }

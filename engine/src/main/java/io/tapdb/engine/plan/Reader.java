@@ -145,6 +145,12 @@ public class Reader implements AutoCloseable {
     return view.timestamp();
   }
 
+  /** Whether the collection is certain to have the same documents now as at that timestamp. */
+  public boolean isSameAt(long timestamp) {
+    number();
+    return view.snapshot().isSameAt(collection.recordTable(), timestamp);
+  }
+
   /** Must be called for each row that is examined. */
   public void tick() {
     if (++rows == alarmAt) {

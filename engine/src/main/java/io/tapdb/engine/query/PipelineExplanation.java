@@ -42,7 +42,8 @@ final class PipelineExplanation {
         SeriesInput.adapt(find, view.find(request.namespace()), request, context.operation());
     ParsedQuery query = ParsedQuery.of(request, part);
     Reader reader = Queries.borrowed(request, view, context.operation());
-    QueryPlan plan = queries.plans().toExplain(query, reader);
+    QueryPlan sampled = SamplePlan.of(part, request, reader, context.random());
+    QueryPlan plan = sampled == null ? queries.plans().toExplain(query, reader) : sampled;
     Explanation beginning = new Explanation(query, plan, plan.root(), verbosity);
     List<Stage> rest = part.rest().stages();
     List<CountedRows> ran = new ArrayList<>();

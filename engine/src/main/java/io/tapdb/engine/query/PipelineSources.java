@@ -163,7 +163,8 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
       Reader reader = views.reader(view, collection);
       reader.operation(operation);
       long hashed = tables.scanned();
-      QueryPlan plan = queries.plans().toRun(query, reader, joins);
+      QueryPlan sampled = SamplePlan.of(part, request, reader, context.random());
+      QueryPlan plan = sampled == null ? queries.plans().toRun(query, reader, joins) : sampled;
       if (joins == null) {
         ownPlan = plan;
         operation.plan(plan);
@@ -206,7 +207,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   void detach() {
     open.forEach(PlanRows::detach);
-    tables.clear();
+    tables.endBatch();
     views.detach();
     operation.rest();
   }

@@ -8,6 +8,7 @@ import io.tapdb.document.aggregate.SeriesBatches;
 import io.tapdb.document.aggregate.SeriesFields;
 import io.tapdb.document.aggregate.SeriesPipeline;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.plan.SeriesStage;
@@ -29,15 +30,26 @@ record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
   /** The beginning of a pipeline as it suits a collection, which may be null. */
   static PushedDownFind adapt(
       PushedDownFind find, CollectionEntry collection, FindRequest request, Operation operation) {
-    if (collection == null || !collection.isTimeSeries()) {
+    if (collection == null) {
       return find;
+    }
+    if (!collection.isTimeSeries()) {
+      return find.withIndexOrder(path -> isIndexed(path, collection), operation.meter());
     }
     TimeSeries definition = collection.timeSeries();
     return SeriesPipeline.adapt(
-        SeriesPipeline.nearWithoutIndex(find, near -> GeoAccess.hasIndex(collection, near)),
+        SeriesPipeline.nearWithoutIndex(
+            find, near -> GeoAccess.hasIndex(collection, near), operation.meter()),
         new SeriesFields(definition.timeField(), definition.metaField()),
         collection.collation().equals(request.options().effectiveCollation()),
         operation);
+  }
+
+  private static boolean isIndexed(FieldPath path, CollectionEntry collection) {
+    return collection.indexes().stream()
+        .flatMap(index -> index.fields().stream())
+        .map(field -> field.path().text())
+        .anyMatch(field -> field.equals(path.text()) || field.endsWith("$**"));
   }
 
   @Override

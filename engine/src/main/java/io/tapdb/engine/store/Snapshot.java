@@ -268,6 +268,15 @@ public final class Snapshot implements AutoCloseable {
     return store.published(recordTable);
   }
 
+  /** Whether a collection is certain to have the same documents here as at that timestamp. */
+  public boolean isSameAt(int recordTable, long other) {
+    long changed = totals(recordTable).changed();
+    return own == null
+        && (other == timestamp
+            || (Long.compareUnsigned(changed, other) <= 0
+                && Long.compareUnsigned(changed, timestamp) <= 0));
+  }
+
   /** The largest record id of a collection that a scan may meet. */
   public long lastRecordId(int recordTable) {
     return own == null ? totals(recordTable).lastRecordId() : Long.MAX_VALUE;

@@ -127,7 +127,7 @@ class JoinsTest {
     assertThat(statistics(lookup("pipeline: [{$count: 'n'}]")).get("collectionScans").int32())
         .isEqualTo(1);
     assertThat(
-            statistics(lookup("pipeline: [{$sample: {size: 1}}]")).get("collectionScans").int32())
+            statistics(lookup("pipeline: [{$sample: {size: 1}}]")).get("totalDocsExamined").int32())
         .isEqualTo(ROWS);
   }
 

@@ -63,6 +63,70 @@ class PipelineWorkTest {
   }
 
   @Test
+  void aFilterPassesRenamesGroupsAndRedactions() {
+    examines(
+        """
+        {$redact: "$$DESCEND"}, {$match: {a: 4, u: {$ne: null}}} | 2 | 3 | 2
+        {$redact: "$$DESCEND"}, {$match: {$or: [{a: 4, q: null}, {"s.x": 5}]}} | 4 | 6 | 4
+        {$set: {k: "$a"}}, {$match: {$expr: {$eq: ["$k", 4]}}} | 2 | 3 | 2
+        {$set: {k: "$$ROOT.a"}}, {$match: {k: 4}} | 2 | 3 | 2
+        {$set: {k: "$s.x"}}, {$match: {k: 4}} | 2 | 3 | 2
+        {$project: {k: {z: "$a"}}}, {$match: {"k.z": 4}} | 2 | 3 | 2
+        {$set: {k: 1}}, {$match: {$expr: {$and: [{$add: ["$k", 1]}, {$eq: ["$a", 4]}]}}} | 2 | 3 | 2
+        {$group: {_id: {k: "$a", g: "$g"}}}, {$match: {"_id.k": 4}} | 2 | 3 | 2
+        {$group: {_id: "$s"}}, {$match: {"_id.x": 4}} | 1 | 3 | 2
+        {$group: {_id: "$a", n: {$sum: 1}}}, {$match: {_id: null}} | 0 | 2 | 0
+        {$group: {_id: "$a", n: {$sum: 1}}}, {$match: {$expr: {$eq: ["$_id", 4]}}} | 1 | 3 | 2
+        """);
+  }
+
+  @Test
+  void aFilterEntersJoinsAndUnions() {
+    String join = "{$limit: 1}, {$lookup: {from: 'c', as: 'j', %s}}, {$unwind: %s}, {$match: %s}";
+    for (String form :
+        List.of(
+            "localField: 't', foreignField: 't'",
+            "pipeline: [{$set: {k: 1}}]",
+            "let: {t: '$t'}, pipeline: [{$match: {$expr: {$eq: ['$t', '$$t']}}}]")) {
+      for (String unwind : List.of("'$j'", "{path: '$j', preserveNullAndEmptyArrays: true}")) {
+        examines(join.formatted(form, unwind, "{'j.a': 4}") + " | 2 | 3 | 3");
+        examines(join.formatted(form, unwind, "{$expr: {$eq: ['$j.a', 4]}}") + " | 2 | 3 | 3");
+      }
+    }
+    examines(
+        """
+        {$unionWith: "c"}, {$match: {a: 4}} | 4 | 6 | 4
+        {$unionWith: {coll: "c", pipeline: [{$unionWith: "c"}]}}, {$set: {k: "$a"}}, {$match: {k: 4}} | 6 | 9 | 6
+        {$unionWith: "c"}, {$project: {a: 1, _id: 0}}, {$match: {a: 4}} | 4 | 6 | 0
+        """);
+  }
+
+  @Test
+  void aSortReachesItsIndex() {
+    examines(
+        """
+        {$unwind: "$t"}, {$sort: {a: 1}}, {$limit: 4} | 4 | 3 | 3
+        {$sort: {u: -1}}, {$sort: {a: 1}}, {$limit: 4} | 4 | 4 | 4
+        {$sort: {a: 1}}, {$limit: 400}, {$sort: {a: 1}}, {$limit: 4} | 4 | 4 | 4
+        {$sort: {a: 1}}, {$replaceWith: "$s"}, {$skip: 500}, {$limit: 4} | 4 | 504 | 4
+        {$lookup: {from: "c", localField: "a", foreignField: "_id", as: "j"}}, {$unwind: "$j"}, {$sort: {a: 1}}, {$limit: 4} | 4 | 8 | 8
+        {$graphLookup: {from: "c", startWith: "$_id", connectFromField: "_id", connectToField: "_id", as: "j"}}, {$sort: {a: 1}}, {$limit: 4} | 4 | 8 | 8
+        """);
+  }
+
+  @Test
+  void aJoinDoesNotReadTheSameAgainInEachBatch() {
+    examines(
+        """
+        {$lookup: {from: "c", localField: "u", foreignField: "u", as: "j"}} | 600 | 0 | 1800
+        {$lookup: {from: "c", localField: "none", foreignField: "u", as: "j"}} | 600 | 0 | 1800
+        {$lookup: {from: "c", let: {a: "$a"}, pipeline: [{$match: {u: 3}}, {$set: {q: "$$a"}}], as: "j"}} | 600 | 0 | 1200
+        {$lookup: {from: "c", pipeline: [{$match: {u: 3}}], as: "j"}}, {$unwind: "$j"} | 1200 | 0 | 1200
+        {$limit: 6}, {$lookup: {from: "c", localField: "u", foreignField: "u", pipeline: [{$limit: 1}], as: "j"}} | 6 | 0 | 30
+        """);
+  }
+
+  @Test
   void theFirstOrLastOfAGroupIsOneKey() {
     examines(
         """

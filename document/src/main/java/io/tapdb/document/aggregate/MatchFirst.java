@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.aggregate;
+
+import io.tapdb.document.WorkMeter;
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Filters;
+import java.util.List;
+
+/** Moves conditions before a stage that keeps their fields, or only gives them other names. */
+final class MatchFirst implements RewriteRule {
+  @Override
+  public List<Stage> apply(Stage first, Stage second, WorkMeter meter) {
+    if (!(second instanceof Match match)) {
+      return null;
+    }
+    if (first instanceof Sort sort) {
+      return sort.limit() == 0 ? List.of(new Match(match.filter()), sort) : null;
+    }
+    MatchParts parts =
+        MatchParts.of(
+            match,
+            part -> keepsAll(first, Filters.dependencies(part)) ? part : first.before(part, meter),
+            meter);
+    return parts == null ? null : parts.after(new Match(parts.moved()), first);
+  }
+
+  static boolean keepsAll(Stage stage, Dependencies needed) {
+    return !needed.isWhole()
+        && !needed.paths().isEmpty()
+        && needed.paths().stream().allMatch(stage::keeps);
+  }
+}
