@@ -21,9 +21,9 @@ final class CostSearch {
   private static final int MAX_SHRINK_ATTEMPTS = 150;
   private static final Duration FREE_SHRINKING = Duration.ofSeconds(10);
 
-  /** Keeps a join small, so shrinking leaves it. */
-  private static final Pattern FEW_JOINED =
-      Pattern.compile("\\$match: \\{_id: \\{\\$gte: \\d+, \\$lte");
+  /** What keeps a join small or an update without effect, and must outlast shrinking. */
+  private static final Pattern GUARD =
+      Pattern.compile("\\$match: \\{_id: \\{\\$gte: \\d+, \\$lte|\\$unset: \\{absent");
 
   /** Shrinking can make a join large in other ways. */
   private static final BsonInt32 MAX_MILLIS_OF_ATTEMPT = new BsonInt32(1000);
@@ -89,8 +89,7 @@ final class CostSearch {
     }
     shown.merge(kind, 1, Integer::sum);
     long start = System.nanoTime();
-    String example =
-        nanosToShrink > 0 ? shrunk(finding, indexes) : "  not shrunk\n" + text(finding);
+    String example = nanosToShrink > 0 ? shrunk(finding, indexes) : unshrunk(finding, "no time");
     nanosToShrink -= System.nanoTime() - start;
     examples.accept(kind + ", with -Dseed=" + seed + "\n" + example);
   }
@@ -100,7 +99,7 @@ final class CostSearch {
         repeated(finding, List.of(finding.requests.getLast()))
             .or(() -> repeated(finding, finding.requests));
     if (again.isEmpty()) {
-      return "  not with empty plan caches\n" + text(finding);
+      return unshrunk(finding, "needs the plans of other shapes");
     }
     List<BsonDocument> requests =
         Shrinker.shrink(
@@ -131,7 +130,7 @@ final class CostSearch {
 
   /** The difference of these requests, if it is of the same kind. */
   private Optional<Finding> repeated(Finding finding, List<BsonDocument> requests) {
-    if (requests.stream().anyMatch(each -> hasLostItsBound(each, finding))) {
+    if (requests.stream().anyMatch(each -> hasLostItsGuard(each, finding))) {
       return Optional.empty();
     }
     List<BsonDocument> limited =
@@ -143,9 +142,14 @@ final class CostSearch {
         .map(verdict -> new Finding(requests, verdict));
   }
 
-  private static boolean hasLostItsBound(BsonDocument request, Finding finding) {
-    return FEW_JOINED.matcher(Values.text(finding.requests.getLast())).find()
-        && !FEW_JOINED.matcher(Values.text(request)).find();
+  private static boolean hasLostItsGuard(BsonDocument request, Finding finding) {
+    return GUARD.matcher(Values.text(finding.requests.getLast())).find()
+        && !GUARD.matcher(Values.text(request)).find();
+  }
+
+  private static String unshrunk(Finding finding, String reason) {
+    return "  not shrunk (%s), request %d of its shape\n".formatted(reason, finding.requests.size())
+        + text(new Finding(List.of(finding.requests.getLast()), finding.verdict));
   }
 
   private static String text(Finding finding) {

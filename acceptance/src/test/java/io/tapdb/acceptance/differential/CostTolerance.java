@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
-import org.bson.BsonNull;
 
 /** All the ways in which a request may cost more. Each quotes {@code docs/indexes.md}. */
 record CostTolerance(String quote, Predicate<Excess> test) {
@@ -54,7 +53,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
             .results()
             .map(found -> found.group(1))
             .filter(path -> Pattern.compile("[ {$\"]" + path + "[:\"]").matcher(returned).find())
-            .map(path -> new BsonDocument(path, BsonNull.VALUE))
+            .flatMap(
+                path -> Stream.of("{'" + path + "': null}", "{'" + path + "': {$exists: false}}"))
+            .map(BsonDocument::parse)
             .toList();
     if (nulls.isEmpty()) {
       return false;

@@ -17,7 +17,7 @@ import org.bson.BsonValue;
 /** A request of a {@link Workload}, seen as the query in it. */
 record Query(BsonDocument request) {
   private static final Pattern NOTABLE =
-      Pattern.compile("\\$(lookup|unionWith|group|sample|redact)\\b|living|shaped|united");
+      Pattern.compile("\\$(lookup|unionWith|group|sample|redact)\\b|united");
 
   String command() {
     return request.getFirstKey();

@@ -13,6 +13,7 @@ import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonNull;
 import org.bson.BsonString;
+import org.bson.BsonUndefined;
 import org.bson.BsonValue;
 
 /** Decides whether two replies to a request agree in all that does not depend on the plan. */
@@ -73,7 +74,7 @@ final class Results {
     return agree(one, other, value -> value);
   }
 
-  /** As {@link #agree}, but null counts as missing, as it does in MongoDB's covered queries. */
+  /** As {@link #agree}, without the nulls that MongoDB makes of keys for missing values. */
   boolean agreeButForNulls(BsonDocument one, BsonDocument other) {
     return agree(one, other, Results::withoutNulls);
   }
@@ -125,7 +126,10 @@ final class Results {
       document.values().removeIf(field -> field.isNull() || field.equals(new BsonDocument()));
     }
     return value instanceof BsonArray array
-        ? new BsonArray(array.stream().filter(element -> !element.isNull()).toList())
+        ? new BsonArray(
+            array.stream()
+                .filter(element -> !element.isNull() && !(element instanceof BsonUndefined))
+                .toList())
         : value;
   }
 

@@ -24,10 +24,10 @@ import org.bson.BsonValue;
 /** Collections that are large and skewed enough for plans to matter. */
 final class Shop {
   /** No two orders, archived or not, have the same value in one of these. */
-  static final Set<String> UNIQUE = Set.of("_id", "at", "email");
+  static final Set<String> UNIQUE = Set.of("_id", "at");
 
-  /** Documents with different values in one of these can be equal in a sort. */
-  static final Pattern MAY_BE_ARRAY = Pattern.compile("(tags|scores|items|mixed).*");
+  /** Different values of these can be equal in a sort. Requests rename any field to y. */
+  static final Pattern MAY_BE_ARRAY = Pattern.compile("(tags|scores|items|mixed|y).*");
 
   static final List<BsonDocument> VIEWS =
       Values.parseAll(
