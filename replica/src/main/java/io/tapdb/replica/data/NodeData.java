@@ -53,6 +53,7 @@ public final class NodeData {
   private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
+  private final DamageRecord damage;
   private volatile OpenData now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
@@ -80,6 +81,7 @@ public final class NodeData {
     this.ports = ports;
     this.settings = settings;
     this.files = files;
+    this.damage = new DamageRecord(ports.log(), ports.clock());
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     long heap = settings.heapBytes();
     this.engineSettings =
@@ -252,6 +254,11 @@ public final class NodeData {
   /** The collections in memory as of the last flush. */
   public MemoryImage memoryImage() {
     return new MemoryImage(memory);
+  }
+
+  /** The damage found in the files of this node; the same record after the data are reopened. */
+  public DamageRecord damage() {
+    return damage;
   }
 
   /** The size of the heap. */

@@ -13,6 +13,7 @@ import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.concern.WriteConcern;
+import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Diagnosis;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Finding;
@@ -100,6 +101,8 @@ public final class ReplSetHealthCommand extends SetCommand {
             member().whyUnformed(),
             node.clock().nanos() / NANOS_PER_MILLI);
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
+    String self = view.self().map(member -> member.host().toString()).orElse("");
+    DamageFinding.of(self, node.data().damage().all()).ifPresent(findings::add);
     findings.addAll(ofLinks);
     if (view.state().isReadable()) {
       var unused =

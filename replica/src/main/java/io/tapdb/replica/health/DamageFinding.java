@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.health;
+
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.data.Damage;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports the damage that a member has found in its own files. */
+public final class DamageFinding {
+  private DamageFinding() {}
+
+  /**
+   * The finding, if there is damage.
+   *
+   * @param host the member; empty if the node is in no set
+   */
+  public static Optional<Finding> of(String host, List<Damage> found) {
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    DocWriter facts = new DocWriter().put("host", host).openArray("files");
+    found.forEach(each -> facts.addOpen().copyAll(each.describe().build()).close());
+    Damage first = found.getFirst();
+    String text =
+        (first.file().isEmpty() ? "a file" : "the file " + first.file())
+            + " of this member is damaged ("
+            + first.reason()
+            + ")"
+            + (found.size() > 1 ? ", and " + (found.size() - 1) + " more" : "")
+            + "; it needs the data of a sound member, or of a backup";
+    return Optional.of(new Finding("filesDamaged", text, facts.close().build()));
+  }
+}
