@@ -79,9 +79,11 @@ public final class OplogCursor {
     if (!records.moveTo(offset, written - segment.base())) {
       records.invalidate();
       if (!records.moveTo(offset, written - segment.base())) {
+        String file = SegmentHeader.fileName(segment.header().number());
         throw new OplogDamagedException(
+            file,
             "segment "
-                + SegmentHeader.fileName(segment.header().number())
+                + file
                 + " of the oplog cannot be read at byte "
                 + offset
                 + "; restore this member from another one or a backup");

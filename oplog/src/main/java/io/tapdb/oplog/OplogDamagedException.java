@@ -10,7 +10,19 @@ import java.io.IOException;
 public final class OplogDamagedException extends IOException {
   private static final long serialVersionUID = 1L;
 
+  private final String file;
+
   public OplogDamagedException(String message) {
+    this("", message);
+  }
+
+  public OplogDamagedException(String file, String message) {
     super(message);
+    this.file = file;
+  }
+
+  /** The name of the damaged file; empty if it is unknown. */
+  public String file() {
+    return file;
   }
 }

@@ -252,7 +252,8 @@ final class NodeAssembly {
 
   private DataPlane dataPlane(Progress progress, DataEvents events) {
     SyncRepairContext recourse =
-        new SyncRepairContext(ports, data, files, parameters, progress, events, this::interrupt);
+        new SyncRepairContext(
+            ports, data, files, parameters, progress, events, this::interrupt, rules.copies());
     InitialSync initialSync = new InitialSync(recourse);
     return Replication.start(
         new DataPlaneSetup(

@@ -8,6 +8,7 @@ import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.replica.changestream.StreamRules;
 import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.replica.sync.CommitRule;
+import io.tapdb.replica.sync.CopyRule;
 
 /**
  * The rules on which the safety of a set depends. There is only one correct choice; they can be
@@ -20,6 +21,7 @@ import io.tapdb.replica.sync.CommitRule;
  * @param feeds what links are sent
  * @param links what makes a link apply each change once
  * @param founding when a new set may be founded
+ * @param copies what keeps damage from travelling
  */
 public record SafetyRules(
     VotingRule voting,
@@ -28,7 +30,8 @@ public record SafetyRules(
     StreamRules streams,
     FeedRules feeds,
     LinkRules links,
-    FoundingRule founding) {
+    FoundingRule founding,
+    CopyRule copies) {
   public static final SafetyRules SOUND =
       new SafetyRules(
           VotingRule.RULES,
@@ -37,40 +40,46 @@ public record SafetyRules(
           StreamRules.SOUND,
           FeedRules.SOUND,
           LinkRules.SOUND,
-          FoundingRule.SOUND);
+          FoundingRule.SOUND,
+          CopyRule.SOUND);
 
   /** Returns these rules with another way to vote. */
   public SafetyRules with(VotingRule other) {
-    return new SafetyRules(other, commit, transactions, streams, feeds, links, founding);
+    return new SafetyRules(other, commit, transactions, streams, feeds, links, founding, copies);
   }
 
   /** Returns these rules with another way to commit entries. */
   public SafetyRules with(CommitRule other) {
-    return new SafetyRules(voting, other, transactions, streams, feeds, links, founding);
+    return new SafetyRules(voting, other, transactions, streams, feeds, links, founding, copies);
   }
 
   /** Returns these rules with others for transactions. */
   public SafetyRules with(TransactionRules other) {
-    return new SafetyRules(voting, commit, other, streams, feeds, links, founding);
+    return new SafetyRules(voting, commit, other, streams, feeds, links, founding, copies);
   }
 
   /** Returns these rules with others for change streams. */
   public SafetyRules with(StreamRules other) {
-    return new SafetyRules(voting, commit, transactions, other, feeds, links, founding);
+    return new SafetyRules(voting, commit, transactions, other, feeds, links, founding, copies);
   }
 
   /** Returns these rules with others for feeds. */
   public SafetyRules with(FeedRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, other, links, founding);
+    return new SafetyRules(voting, commit, transactions, streams, other, links, founding, copies);
   }
 
   /** Returns these rules with others for the targets of links. */
   public SafetyRules with(LinkRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, feeds, other, founding);
+    return new SafetyRules(voting, commit, transactions, streams, feeds, other, founding, copies);
   }
 
   /** Returns these rules with another one for founding a set. */
   public SafetyRules withFounding(FoundingRule other) {
-    return new SafetyRules(voting, commit, transactions, streams, feeds, links, other);
+    return new SafetyRules(voting, commit, transactions, streams, feeds, links, other, copies);
+  }
+
+  /** Returns these rules with another one for copies. */
+  public SafetyRules with(CopyRule other) {
+    return new SafetyRules(voting, commit, transactions, streams, feeds, links, founding, other);
   }
 }

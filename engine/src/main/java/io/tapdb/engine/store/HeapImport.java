@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** A copy on the heap for a stable store on the heap. */
 final class HeapImport implements StableStoreImport {
@@ -67,6 +68,12 @@ final class HeapImport implements StableStoreImport {
     byte[] bytes = Arrays.copyOf(before, Math.max(before.length, (int) offset + length));
     System.arraycopy(from, at, bytes, (int) offset, length);
     target.present(bytes);
+  }
+
+  @Override
+  public synchronized CompletableFuture<Void> verify(String name) throws IOException {
+    check(name);
+    return FileChecksums.verified(name, target.present());
   }
 
   @Override

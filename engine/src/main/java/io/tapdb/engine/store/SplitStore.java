@@ -112,6 +112,11 @@ final class SplitStore implements StableStore {
   }
 
   @Override
+  public void verifyFile(String name) throws IOException {
+    disk.verifyFile(name);
+  }
+
+  @Override
   public List<Checkpoint> leftoverCheckpoints() throws IOException {
     return disk.leftoverCheckpoints();
   }

@@ -97,9 +97,19 @@ public interface StableStore extends AutoCloseable {
    *
    * @param id identifies the checkpoint, also after a restart
    * @param accepted the formats that the recipient can read, in order of preference
+   * @throws DamagedFileException when that meets damage in the store
    * @throws IOException when none of them can be written here, or the disk fails
    */
   Checkpoint checkpoint(long id, List<String> accepted) throws IOException;
+
+  /**
+   * Compares one of its present files with its checksums; nothing happens if none has that name.
+   *
+   * @throws DamagedFileException if it is damaged or missing
+   */
+  default void verifyFile(String name) throws IOException {
+    // a store in memory has no files
+  }
 
   /** The checkpoints that an earlier process had left open. */
   default List<Checkpoint> leftoverCheckpoints() throws IOException {

@@ -5,6 +5,7 @@ import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A copy of another member's stable store, made from a {@link Checkpoint} next to the current
@@ -42,6 +43,13 @@ public interface StableStoreImport extends AutoCloseable {
       throws IOException {
     write(name, offset, bytes, from, length);
   }
+
+  /**
+   * Begins to compare a file that {@link #write} has completed with the checksums that were made
+   * when its data were written. The result fails with a {@link DamagedFileException} if they
+   * differ.
+   */
+  CompletableFuture<Void> verify(String name) throws IOException;
 
   /**
    * Replaces the stable store by the copy, durably when the call returns. The store has been

@@ -19,6 +19,7 @@ public final class BackupRequests {
   public static final String OPEN = "open";
   public static final String READ = "read";
   public static final String CHECKSUM = "checksum";
+  public static final String VERIFY = "verify";
   public static final String LOG = "log";
   public static final String CLOSE = "close";
   public static final String RECEIVED = "received";
@@ -87,6 +88,11 @@ public final class BackupRequests {
 
   public static Doc checksum(long id, StoredFile file) {
     return about(CHECKSUM, id, file).build();
+  }
+
+  /** Asks the source to verify a file of its stable store. Version 0.7.0 refuses the field. */
+  public static Doc verify(String file) {
+    return command().put(VERIFY, file).build();
   }
 
   private static DocWriter about(String request, long id, StoredFile file) {

@@ -11,14 +11,17 @@ import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.oplog.OplogHold;
 import io.tapdb.replica.concern.LeadershipProof;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.history.ServedBackups;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.sync.SourceDamage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,7 @@ public final class BackupSource {
 
   private final NodeContext node;
   private final CommittedLog log;
+  private final SourceDamage damage;
   private final ServedBackups served;
   private final Map<Long, OpenBackup> open = new TreeMap<>();
   private Oplog storeOf;
@@ -57,6 +61,7 @@ public final class BackupSource {
     this.served = served;
     this.node = node;
     this.log = new CommittedLog(node);
+    this.damage = new SourceDamage(node.data());
   }
 
   /**
@@ -159,10 +164,12 @@ public final class BackupSource {
     OplogHold hold = node.oplog().space().hold(engine.flushed());
     OpenBackup backup = new OpenBackup(parts, hold, node.clock().nanos());
     try {
-      parts.put(StoredFile.LOCAL, engine.localStore().checkpoint(id, List.of(EntriesFile.FORMAT)));
+      parts.put(
+          StoredFile.LOCAL,
+          damage.checkpoint(Damage.Kind.LOCAL_STORE, id, List.of(EntriesFile.FORMAT)));
       if (!hold.from().equals(OpTime.NULL)) {
         MemoryImage before = node.data().memoryImage();
-        Checkpoint base = engine.stableStore().checkpoint(id, BASE_FORMATS);
+        Checkpoint base = damage.checkpoint(Damage.Kind.STORE, id, BASE_FORMATS);
         parts.put(StoredFile.BASE, base);
         parts.put(StoredFile.MEMORY, memoryAt(base.at(), before));
       }
@@ -245,12 +252,31 @@ public final class BackupSource {
   /** A chunk of a file, as a reply. */
   public DocWriter read(long id, String part, String file, long offset, int bytes)
       throws IOException {
-    return find(id).read(part, file, offset, bytes, node.engine().published());
+    try {
+      return find(id).read(part, file, offset, bytes, node.engine().published());
+    } catch (IOException unreadable) {
+      verify(file);
+      throw unreadable;
+    }
   }
 
   /** The checksum of a file, as a reply. */
   public DocWriter checksum(long id, String part, String file) throws IOException {
-    return new DocWriter().put(BackupRequests.CHECKSUM, find(id).checksum(part, file));
+    try {
+      return new DocWriter().put(BackupRequests.CHECKSUM, find(id).checksum(part, file));
+    } catch (IOException unreadable) {
+      verify(file);
+      throw unreadable;
+    }
+  }
+
+  /**
+   * Verifies a file of the stable store that has reached the tool damaged.
+   *
+   * @throws TapdbException if it is damaged here too
+   */
+  public void verify(String file) throws IOException {
+    damage.verify(file);
   }
 
   /**
@@ -306,7 +332,10 @@ public final class BackupSource {
   }
 
   /** The error for a file that cannot be read or made. */
-  public static TapdbException unreadable(IOException failed) {
+  public TapdbException unreadable(IOException failed) {
+    if (failed instanceof OplogDamagedException damaged) {
+      return damage.found(damaged);
+    }
     return new TapdbException(
         ErrorCode.OPERATION_FAILED, "the data cannot be read for a backup: " + failed.getMessage());
   }

@@ -20,6 +20,7 @@ public final class CheckpointRequests {
   public static final String READ = "read";
   public static final String AGAIN = "again";
   public static final String DIGEST = "digest";
+  public static final String VERIFY = "verify";
   public static final String KEEP = "keep";
   public static final String CLOSE = "close";
   public static final String FILE = "file";
@@ -169,6 +170,11 @@ public final class CheckpointRequests {
         .put(OFFSET, chunk.offset())
         .put(BYTES, chunk.bytes())
         .build();
+  }
+
+  /** Asks the source to verify a file of its store. Version 0.7.0 refuses the field. */
+  static Doc verify(String file) {
+    return new DocWriter().put(COMMAND, 1).put(VERIFY, file).build();
   }
 
   static Doc keep(long id) {

@@ -8,7 +8,9 @@ import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogCursor;
+import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.oplog.OplogHold;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
@@ -41,6 +43,7 @@ public final class Checkpoints {
   private final Workers workers;
   private final NodeLog journal;
   private final TooOldMembers old;
+  private final SourceDamage damage;
   private final Map<Long, Held> open = new TreeMap<>();
 
   private static final class Held {
@@ -61,6 +64,7 @@ public final class Checkpoints {
     this.random = random;
     this.workers = workers;
     this.journal = journal;
+    this.damage = new SourceDamage(data);
     this.old = new TooOldMembers(data.levels(), journal);
   }
 
@@ -95,8 +99,12 @@ public final class Checkpoints {
       // upgraded
       throw new TapdbException(ErrorCode.NOT_YET_INITIALIZED, old.refuse(asker, knows));
     }
-    DocWriter reply = find(formats, again);
-    return CheckpointRequests.withLevel(reply, data.levels().data());
+    damage.verifyKnown();
+    try {
+      return CheckpointRequests.withLevel(find(formats, again), data.levels().data());
+    } catch (OplogDamagedException damaged) {
+      throw damage.found(damaged);
+    }
   }
 
   private DocWriter find(List<String> formats, long again) throws IOException {
@@ -118,7 +126,7 @@ public final class Checkpoints {
         return nothingYet(log);
       }
       long id = random.nextLong() & Long.MAX_VALUE;
-      Checkpoint files = data.engine().stableStore().checkpoint(id, formats);
+      Checkpoint files = damage.checkpoint(Damage.Kind.STORE, id, formats);
       try {
         byte[] entry = entry(log, files.at());
         register(files);
@@ -180,7 +188,7 @@ public final class Checkpoints {
   public byte[] read(long id, CheckpointRequests.Part part) throws IOException {
     Checkpoint files = touch(id);
     byte[] content = new byte[part.bytes()];
-    int read = files.read(part.file(), part.offset(), content, 0, content.length);
+    int read = read(files, part.file(), part.offset(), content, content.length);
     return read == content.length ? content : Arrays.copyOf(content, read);
   }
 
@@ -188,7 +196,26 @@ public final class Checkpoints {
   public byte[] digest(long id, CheckpointRequests.Part part) throws IOException {
     Checkpoint files = touch(id);
     return ChunkDigest.of(
-        part, (offset, into, bytes) -> files.read(part.file(), offset, into, 0, bytes));
+        part, (offset, into, bytes) -> read(files, part.file(), offset, into, bytes));
+  }
+
+  private int read(Checkpoint files, String file, long offset, byte[] into, int bytes)
+      throws IOException {
+    try {
+      return files.read(file, offset, into, 0, bytes);
+    } catch (IOException unreadable) {
+      verify(file);
+      throw unreadable;
+    }
+  }
+
+  /**
+   * Verifies a file of the stable store that has reached a recipient damaged.
+   *
+   * @throws TapdbException if it is damaged here too
+   */
+  public void verify(String file) throws IOException {
+    damage.verify(file);
   }
 
   /** Keeps a checkpoint from expiring. */

@@ -68,8 +68,8 @@ final class CopyCheck {
 
   /** Receives progress and the outcome. */
   interface Listener {
-    /** Another part has been compared. */
-    void moved();
+    /** Another part of that file has been compared. */
+    void moved(String file);
 
     void checked();
 
@@ -102,7 +102,7 @@ final class CopyCheck {
             listener.failed(refused);
             return;
           }
-          listener.moved();
+          listener.moved(part.file());
           go(listener);
         };
     calls.ask(

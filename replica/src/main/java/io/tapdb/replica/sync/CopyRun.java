@@ -9,7 +9,9 @@ import io.tapdb.replica.port.Workers;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
@@ -32,8 +34,11 @@ final class CopyRun {
     /** More has been copied. */
     void moved();
 
-    /** All files are complete. */
+    /** All files are complete, and agree with the checksums in them. */
     void copied();
+
+    /** A complete file does not, or cannot be read back: this run cannot resume. */
+    void unsound(IOException why);
 
     /** The run was interrupted; it can resume unless the cause says otherwise. */
     void broken(Break why, String reason);
@@ -45,6 +50,8 @@ final class CopyRun {
     SILENCE,
     /** The source has released the checkpoint: this run cannot resume. */
     GONE,
+    /** The source has found damage in its store: this run cannot resume. */
+    DAMAGED,
     /** The data cannot be written here. */
     DISK
   }
@@ -57,11 +64,20 @@ final class CopyRun {
   private final StableStoreImport target;
   private final int chunkBytes;
   private final CopyCheck check;
+  private final FileChecks checks;
+
+  /** The lengths of the files whose verification has not begun. */
+  private final Map<String, Long> unverified = new TreeMap<>();
+
+  private IOException unsound;
   private ChunkQueue queue;
   private final Set<ChunkQueue.Chunk> asked = new HashSet<>();
   private Listener listener;
   private long retries;
   private int round;
+
+  /** The last round that has begun to request chunks. */
+  private int copyingRound = -1;
 
   CopyRun(
       SyncRepairContext context,
@@ -79,7 +95,11 @@ final class CopyRun {
     this.target = target;
     this.chunkBytes = chunkBytes;
     this.check = new CopyCheck(calls, source, opened, target);
+    this.checks = new FileChecks(loop, this::verified);
     for (ChunkQueue.File file : opened.files()) {
+      if (context.copies().verifiesFiles()) {
+        unverified.put(file.name(), file.bytes());
+      }
       if (file.bytes() == 0) {
         target.write(file.name(), 0, new byte[0], 0, 0);
       }
@@ -122,8 +142,9 @@ final class CopyRun {
     }
 
     @Override
-    public void moved() {
+    public void moved(String file) {
       if (mine == round) {
+        verifyIfComplete(file, check.kept(file));
         listener.moved();
       }
     }
@@ -132,6 +153,7 @@ final class CopyRun {
     public void checked() {
       if (mine == round) {
         queue = new ChunkQueue(opened.files(), check::kept, chunkBytes);
+        opened.files().forEach(file -> verifyIfComplete(file.name(), check.kept(file.name())));
         listener.moved();
         goOn();
       }
@@ -155,10 +177,38 @@ final class CopyRun {
   /** Stops requesting chunks; those that still arrive are ignored. */
   void stop() {
     round++;
+    checks.cancel();
+  }
+
+  /** At once, while the page cache has the file. */
+  private void verifyIfComplete(String file, long bytes) {
+    if (unverified.remove(file, bytes)) {
+      try {
+        checks.add(target.verify(file), this::noteOutcome);
+      } catch (IOException refused) {
+        noteOutcome(refused);
+      }
+    }
+  }
+
+  private void noteOutcome(IOException failure) {
+    unsound = unsound == null ? failure : unsound;
+  }
+
+  private void verified() {
+    if (copyingRound == round) {
+      goOn();
+    }
   }
 
   private void goOn() {
-    if (queue.isDone()) {
+    copyingRound = round;
+    if (unsound != null) {
+      stop();
+      listener.unsound(unsound);
+      return;
+    }
+    if (queue.isDone() && checks.areDone()) {
       round++;
       listener.copied();
       return;
@@ -217,6 +267,7 @@ final class CopyRun {
         if (failed == null) {
           target.write(chunk.file(), chunk.offset(), each.content(), 0, each.content().length);
           queue.written(chunk);
+          verifyIfComplete(chunk.file(), chunk.offset() + chunk.bytes());
         }
       } catch (IOException refused) {
         failed = refused;
@@ -229,7 +280,7 @@ final class CopyRun {
   }
 
   private void again(ChunkQueue.Chunk chunk, int tries, PeerCalls.Failure failure) {
-    if (isGone(failure) || tries == TRIES) {
+    if (breakOf(failure) != Break.SILENCE || tries == TRIES) {
       fail(failure);
       return;
     }
@@ -246,13 +297,16 @@ final class CopyRun {
                 }));
   }
 
-  private static boolean isGone(PeerCalls.Failure failure) {
-    return failure.code() == ErrorCode.CURSOR_NOT_FOUND.code();
+  private static Break breakOf(PeerCalls.Failure failure) {
+    if (SourceDamage.isReportedBy(failure)) {
+      return Break.DAMAGED;
+    }
+    return failure.code() == ErrorCode.CURSOR_NOT_FOUND.code() ? Break.GONE : Break.SILENCE;
   }
 
   private void fail(PeerCalls.Failure failure) {
     round++;
-    listener.broken(isGone(failure) ? Break.GONE : Break.SILENCE, failure.reason());
+    listener.broken(breakOf(failure), failure.reason());
   }
 
   private void failHere(IOException refused) {

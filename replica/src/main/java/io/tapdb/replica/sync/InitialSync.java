@@ -4,6 +4,7 @@ package io.tapdb.replica.sync;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -36,6 +37,10 @@ public final class InitialSync implements SyncRepair {
   private static final long FROM_START_NANOS = 5_000_000_000L;
 
   private static final int CHUNK_BYTES = 2 << 20;
+  private static final long VERIFY_MILLIS = 60_000;
+  private static final String USUAL_ADVICE = "Check the connection and the free disk space";
+  private static final String DAMAGE_ADVICE =
+      "Bring a member with sound data into the set, or restore a backup if there is none";
 
   private final SyncRepairContext context;
   private final int chunkBytes;
@@ -140,7 +145,7 @@ public final class InitialSync implements SyncRepair {
             followFromStart(logOnly, done);
           }
         },
-        failure -> notOpened(failure, done));
+        failure -> notOpened(source, failure, done));
   }
 
   /**
@@ -163,12 +168,14 @@ public final class InitialSync implements SyncRepair {
    * A source that has no data yet or is busy does not count as a failed attempt. A source that does
    * not answer may need longer to flush: it gets more time with the next request.
    */
-  private void notOpened(PeerCalls.Failure failure, Consumer<Outcome> done) {
+  private void notOpened(HostPort source, PeerCalls.Failure failure, Consumer<Outcome> done) {
     boolean silent = failure.code() == 0;
     if (silent) {
       openMillis = Math.min(openMillis * 2, MAX_OPEN_MILLIS);
     }
-    if (silent
+    if (SourceDamage.isReportedBy(failure)) {
+      damaged(source, failure.reason(), done);
+    } else if (silent
         || failure.code() == ErrorCode.NOT_YET_INITIALIZED.code()
         || failure.code() == ErrorCode.RESOURCE_EXHAUSTED.code()) {
       tryAnother(failure.reason(), done);
@@ -251,6 +258,11 @@ public final class InitialSync implements SyncRepair {
           }
 
           @Override
+          public void unsound(IOException why) {
+            reject(why, done);
+          }
+
+          @Override
           public void broken(CopyRun.Break why, String reason) {
             breaksOff(why, reason, done);
           }
@@ -263,11 +275,12 @@ public final class InitialSync implements SyncRepair {
       case GONE -> {
         // it exists already, and unchanged parts need not be copied again
         HostPort source = run.source();
+        run.stop();
         run = null;
         if (reports.attemptFailed(reason)) {
           start(source, done);
         } else {
-          giveUp(reason, done);
+          giveUp(reason, USUAL_ADVICE, done);
         }
       }
       case SILENCE -> {
@@ -278,8 +291,36 @@ public final class InitialSync implements SyncRepair {
           again(PAUSE_MILLIS, () -> copy(done));
         }
       }
+      case DAMAGED -> damaged(run.source(), reason, done);
       case DISK -> again(DISK_PAUSE_MILLIS, () -> failed(reason, done));
     }
+  }
+
+  /** Drops a file that has arrived damaged, and has the source look at its own. */
+  private void reject(IOException why, Consumer<Outcome> done) {
+    HostPort source = run.source();
+    leave();
+    if (!(why instanceof DamagedFileException file)) {
+      again(DISK_PAUSE_MILLIS, () -> failed("the copy cannot be read: " + why.getMessage(), done));
+      return;
+    }
+    try {
+      target.keep(file.file(), 0);
+    } catch (IOException refused) {
+      // the next attempt compares it with that of its source, and verifies it again
+    }
+    calls.ask(
+        source,
+        CheckpointRequests.verify(file.file()),
+        VERIFY_MILLIS,
+        sound -> damaged(source, SourceDamage.explain(file, null), done),
+        answer -> damaged(source, SourceDamage.explain(file, answer), done));
+  }
+
+  private void damaged(HostPort source, String why, Consumer<Outcome> done) {
+    leave();
+    begunFrom = null;
+    failed(source + " cannot be copied: " + why, DAMAGE_ADVICE, done);
   }
 
   private void again(long afterMillis, Runnable task) {
@@ -404,17 +445,21 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void failed(String why, Consumer<Outcome> done) {
+    failed(why, USUAL_ADVICE, done);
+  }
+
+  private void failed(String why, String advice, Consumer<Outcome> done) {
     if (stopped) {
       return;
     }
     if (reports.attemptFailed(why)) {
       done.accept(Outcome.TRY_ANOTHER);
     } else {
-      giveUp(why, done);
+      giveUp(why, advice, done);
     }
   }
 
-  private void giveUp(String why, Consumer<Outcome> done) {
+  private void giveUp(String why, String advice, Consumer<Outcome> done) {
     context
         .ports()
         .onFault()
@@ -424,8 +469,9 @@ public final class InitialSync implements SyncRepair {
                     + reports.status().maxAttempts()
                     + " attempts, the last time because "
                     + why
-                    + ". Check the connection and the free disk space, then start this member"
-                    + " again: it continues with what has been copied"));
+                    + ". "
+                    + advice
+                    + ", then start this member again: it continues with what has been copied"));
     done.accept(Outcome.HOPELESS);
   }
 

@@ -16,6 +16,7 @@ import io.tapdb.replica.port.NodePorts;
  * @param progress the commit point
  * @param events delivers events to the election core
  * @param interrupt ends requests and cursors, so that the data can be closed
+ * @param copies whether copied files are verified
  */
 public record SyncRepairContext(
     NodePorts ports,
@@ -24,4 +25,5 @@ public record SyncRepairContext(
     Parameters parameters,
     Progress progress,
     DataEvents events,
-    Runnable interrupt) {}
+    Runnable interrupt,
+    CopyRule copies) {}

@@ -256,7 +256,7 @@ final class HeapMember implements DirectPeers.Party {
 
   SyncRepairContext repairContext() {
     return new SyncRepairContext(
-        ports(), data, files, parameters, progress, events(), this::interrupt);
+        ports(), data, files, parameters, progress, events(), this::interrupt, CopyRule.SOUND);
   }
 
   private DataEvents events() {

@@ -308,6 +308,26 @@ class InitialSyncTest {
   }
 
   @Test
+  void damageOfTheOwnDiskIsFoundAndNotBlamedOnTheSource() throws IOException {
+    Pair pair = new Pair(Seeds.random(9), 200, 10);
+    copyUntil(pair, 0.5);
+    pair.fresh.base.beginImport().write("entries", 100, new byte[] {1, 2, 3, 4, 5, 6, 7}, 0, 7);
+    pair.settle();
+    assertThat(pair.outcomes).containsExactly(SyncRepair.Outcome.TRY_ANOTHER);
+    assertThat(pair.copy.copyStatus().attempts().getFirst().status())
+        .contains("entries has arrived damaged", "is sound there");
+    assertThat(pair.copy.resumeSource()).isEmpty();
+    assertThat(pair.donor.data.damage().all()).isEmpty();
+    assertThat(pair.donor.checkpoints.size()).isZero();
+
+    pair.outcomes.clear();
+    pair.begin(pair.donor);
+    pair.settle();
+    assertThat(pair.outcomes).containsExactly(SyncRepair.Outcome.DONE);
+    pair.checkEqual();
+  }
+
+  @Test
   void aDiskThatIsFullForAWhileCostsNothingThatWasCopied() {
     Pair pair = new Pair(Seeds.random(10), 200, 10);
     Fetched fetched = new Fetched(pair.network);

@@ -3,6 +3,7 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.backup.client.BackupCheck;
 import io.tapdb.replica.backup.client.OplogArchiver;
 import io.tapdb.replica.backup.client.RestorePlan;
@@ -111,5 +112,18 @@ class BackupDirectoryFaultsTest {
     tool.awaitBackup();
 
     assertThat(tool.directory.names()).contains(sound);
+  }
+
+  @Test
+  void aNewBackupMendsTheDamagedFilesThatItWouldShare() throws IOException {
+    insert(1);
+    for (StoredFile file : tool.backup().filesOf(StoredFile.BASE)) {
+      byte[] content = tool.disk.read(file.path()).readAllBytes();
+      content[content.length / 2] ^= 1;
+      tool.disk.put(file.path(), content);
+    }
+    assertThat(BackupCheck.run(tool.directory).problems()).isNotEmpty();
+    tool.backup();
+    assertThat(BackupCheck.run(tool.directory).problems()).isEmpty();
   }
 }

@@ -126,4 +126,39 @@ class BackupFromPoorSourceTest {
       small.close();
     }
   }
+
+  @Test
+  void aSecondaryStandsInForADamagedPrimaryOnceItHasCaughtUp() throws IOException {
+    TestMember lagging = lagging();
+    tool.damaged = (member, request) -> !member.equals(lagging.host()) && request.has("open");
+    tool.start(Preference.PRIMARY, 0);
+    tool.advance(5000);
+    assertThat(tool.done).isEmpty();
+    set.isolate(lagging, false);
+    assertThat(tool.awaitBackup().source().host()).isEqualTo(lagging.host().toString());
+    assertThat(newest()).containsExactly(0, 1);
+  }
+
+  @Test
+  void withOnlyDamagedMembersABackupFailsAtOnce() {
+    insert(set.primary(), 0);
+    tool.damaged = (member, request) -> request.has("read");
+    long begun = set.clock().millis();
+    tool.start(Preference.PRIMARY, 0);
+    tool.until(() -> tool.failure != null);
+    assertThat(set.clock().millis() - begun).isLessThan(10_000);
+    assertThat(tool.failure).hasMessageContainingAll("the file 7 is damaged", "No other member");
+  }
+
+  @Test
+  void aFollowerTakesDamagedEntriesFromAnotherMember() throws IOException {
+    TestMember primary = set.primary();
+    tool.follow(OplogArchiver.Limits.keeping(0));
+    tool.catchUp();
+    tool.damaged = (member, request) -> member.equals(primary.host()) && request.has("log");
+    insert(primary, 0);
+    tool.catchUp();
+    assertThat(tool.lost).isEmpty();
+    assertThat(newest()).containsExactly(0);
+  }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.StoredData;
 import io.tapdb.engine.store.HeapStableStore;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -59,6 +61,9 @@ final class BackupTool implements OplogArchiver.Listener {
 
   /** Requests that fail. */
   Predicate<Doc> failing = request -> false;
+
+  /** Requests to which a member answers that it is damaged. */
+  BiPredicate<HostPort, Doc> damaged = (member, request) -> false;
 
   /** Changes requests on their way. */
   UnaryOperator<Doc> changed = request -> request;
@@ -244,6 +249,8 @@ final class BackupTool implements OplogArchiver.Listener {
           set.members().stream().filter(each -> each.host().equals(to)).findFirst().orElseThrow();
       if (!member.isAlive() || failing.test(command)) {
         listener.failed("connection refused");
+      } else if (damaged.test(to, command)) {
+        listener.replied(Json.parse("{ok: 0, code: 301, errmsg: 'the file 7 is damaged'}"));
       } else if (slow.test(command)) {
         call(to, command, 0, listener);
       } else {

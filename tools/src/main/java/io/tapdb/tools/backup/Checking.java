@@ -37,7 +37,7 @@ record Checking(BackupDirectory directory, Terminal terminal) {
             + (check.problems().isEmpty()
                 ? "no damage"
                 : Sizes.count(check.problems().size(), "problem")
-                    + ". Delete damaged files, so that the next backup fetches them again"));
+                    + ". The next backup fetches again what the source still has"));
     return check.problems().isEmpty();
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
+import io.tapdb.engine.store.io.StoreFileCheck;
 import io.tapdb.oplog.io.BulkWriter;
 import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.backup.client.BackupDirectory;
@@ -164,6 +165,15 @@ public final class DirectoryDisk implements BackupDisk {
     } catch (CompletionException failed) {
       throw new IOException(explain(failed.getCause().getCause()), failed);
     }
+  }
+
+  @Override
+  public CompletableFuture<Void> verify(StoredFile file, boolean beingRead) {
+    return StoreFileCheck.verifyBehind(
+        CompletableFuture.allOf(unsettled.toArray(CompletableFuture<?>[]::new)),
+        directory.resolve(file.path()),
+        file.name(),
+        beingRead);
   }
 
   @Override

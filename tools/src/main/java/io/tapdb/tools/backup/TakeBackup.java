@@ -170,6 +170,11 @@ public final class TakeBackup {
     }
 
     @Override
+    public void mending(String problem) {
+      warn(problem + "; fetching it again");
+    }
+
+    @Override
     public void retrying(String reason) {
       if (!reason.equals(problem)) {
         problem = reason;

@@ -31,6 +31,10 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
   private volatile long reachedMillis;
 
   WatchedBackup(RunningServer node, Path dir) throws IOException {
+    this(node, dir, BackupRules.SOUND);
+  }
+
+  WatchedBackup(RunningServer node, Path dir, BackupRules rules) throws IOException {
     source = CommandLine.populateCommand(new Remote(), Nodes.uri(node)).connect();
     ports =
         new BackupPorts(
@@ -39,7 +43,7 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
             loop,
             new SystemClock(),
             DirectoryDisk.writable(dir, warning -> {}),
-            BackupRules.SOUND);
+            rules);
   }
 
   /** Takes a backup, and runs that after it has begun and before it fetches anything. */

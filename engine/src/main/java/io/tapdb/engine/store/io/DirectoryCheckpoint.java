@@ -42,7 +42,7 @@ final class DirectoryCheckpoint implements Checkpoint {
         new BufferedOutputStream(
             Files.newOutputStream(directory.resolve(EntriesFile.NAME)), BUFFER_BYTES)) {
       EntriesFile.write(snapshot, out);
-    } catch (IOException failure) {
+    } catch (IOException | StoreDamagedException failure) {
       FileTrees.delete(directory);
       throw failure;
     }
@@ -71,8 +71,15 @@ final class DirectoryCheckpoint implements Checkpoint {
 
   @Override
   public int read(String name, long offset, byte[] into, int from, int length) throws IOException {
-    return StoreDirectories.read(
-        StoreDirectories.file(directory, name), offset, ByteBuffer.wrap(into, from, length));
+    int read =
+        StoreDirectories.read(
+            StoreDirectories.file(directory, name), offset, ByteBuffer.wrap(into, from, length));
+    if (read < length
+        && files.stream()
+            .anyMatch(each -> each.name().equals(name) && each.length() > offset + read)) {
+      throw new IOException("the file " + name + " has become shorter");
+    }
+    return read;
   }
 
   @Override

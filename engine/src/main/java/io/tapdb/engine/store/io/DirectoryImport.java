@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** A copy in a directory next to the stable store, which that directory replaces at the end. */
 abstract class DirectoryImport implements StableStoreImport {
@@ -87,6 +88,12 @@ abstract class DirectoryImport implements StableStoreImport {
     synchronized (behind) {
       behind.write(StoreDirectories.file(directory(), name), offset, bytes, from, length);
     }
+  }
+
+  @Override
+  public final CompletableFuture<Void> verify(String name) throws IOException {
+    Path file = StoreDirectories.file(directory(), name);
+    return StoreFileCheck.verifyBehind(CompletableFuture.completedFuture(null), file, name, true);
   }
 
   @Override

@@ -375,7 +375,19 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public Checkpoint checkpoint(long id, List<String> accepted) throws IOException {
-    return new LinkedCheckpoints(directory).make(id, accepted, this);
+    try {
+      return new LinkedCheckpoints(directory).make(id, accepted, this);
+    } catch (IOException | StoreDamagedException failed) {
+      new LiveFiles(db, directory).verifyNamedBy(failed);
+      throw failed instanceof IOException same
+          ? same
+          : new IOException(failed.getMessage(), failed);
+    }
+  }
+
+  @Override
+  public void verifyFile(String name) throws IOException {
+    new LiveFiles(db, directory).verify(name);
   }
 
   @Override

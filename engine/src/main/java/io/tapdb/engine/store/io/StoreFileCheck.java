@@ -2,14 +2,22 @@
 package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.store.DamagedFileException;
+import io.tapdb.engine.store.FileChecksums;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
-import org.rocksdb.LRUCache;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -21,7 +29,14 @@ import org.rocksdb.Status;
  * open store, and leaves the caches of one alone. Thread-safe.
  */
 public final class StoreFileCheck {
-  private static final long CACHE_BYTES = 1 << 20;
+  /**
+   * RocksDB's verification skips the partitions of the filter, but opening a file reads them if
+   * there is a filter policy and a cache. Each check has a new cache, since one would answer for
+   * the file.
+   */
+  private static final String TABLE_SETTINGS =
+      "{filter_policy=bloomfilter:10;block_cache={capacity=1M;num_shard_bits=0};"
+          + "max_auto_readahead_size=1M}";
 
   /** The column family of a table file that was written outside of RocksDB, to be ingested. */
   private static final int NO_FAMILY = Integer.MAX_VALUE;
@@ -30,6 +45,19 @@ public final class StoreFileCheck {
 
   /** More than the properties of a table file and what follows them. */
   private static final int TAIL_BYTES = 8 << 10;
+
+  private static final ThreadPoolExecutor THREADS =
+      new ThreadPoolExecutor(
+          2,
+          2,
+          1,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().daemon().name("file-check-", 1).factory());
+
+  static {
+    THREADS.allowCoreThreadTimeOut(true);
+  }
 
   private StoreFileCheck() {}
 
@@ -40,27 +68,63 @@ public final class StoreFileCheck {
    * @throws IOException if it cannot be read for another reason
    */
   public static void verify(Path file) throws IOException {
-    String name = file.getFileName().toString();
+    verify(file, file.getFileName().toString(), true);
+  }
+
+  /** The same, but a table file is read past the page cache where the file system allows it. */
+  public static void verifyUncached(Path file) throws IOException {
+    verify(file, file.getFileName().toString(), false);
+  }
+
+  /**
+   * The same on another thread, unless the result is cancelled first.
+   *
+   * @param written completes when the file is there
+   * @param name its name in a store, which says what it is
+   * @param cached whether the page cache has the file, or is about to get it anyway
+   */
+  public static CompletableFuture<Void> verifyBehind(
+      CompletableFuture<Void> written, Path file, String name, boolean cached) {
+    return written.thenRunAsync(
+        () -> {
+          try {
+            verify(file, name, cached);
+          } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+          }
+        },
+        THREADS);
+  }
+
+  private static void verify(Path file, String name, boolean cached) throws IOException {
     if (Files.notExists(file)) {
       throw new DamagedFileException(name, "it is missing");
     }
     if (name.endsWith(".sst")) {
-      verifyTable(file, name);
+      verifyTable(file, name, cached);
+    } else {
+      verifyBeginning(file, name, Files.size(file));
     }
   }
 
-  /**
-   * RocksDB's verification skips the partitions of the filter, but opening a file reads them if
-   * there is a filter policy and a cache. The cache is new, since one would answer for the file.
-   */
-  private static void verifyTable(Path file, String name) throws IOException {
+  /** Verifies that many bytes of a file that is no table. */
+  static void verifyBeginning(Path file, String name, long length) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      FileChecksums.verify(name, in, length);
+    } catch (NoSuchFileException missing) {
+      throw new DamagedFileException(name, "it is missing");
+    } catch (IOException failed) {
+      throw isOfMedium(failed) ? new DamagedFileException(name, failed.getMessage()) : failed;
+    }
+  }
+
+  private static void verifyTable(Path file, String name, boolean cached) throws IOException {
     RocksDB.loadLibrary();
-    try (LRUCache cache = new LRUCache(CACHE_BYTES, 0);
-        BloomFilter filter = new BloomFilter();
-        Options options =
-            new Options()
-                .setTableFormatConfig(
-                    new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+    Properties settings = new Properties();
+    settings.setProperty("block_based_table_factory", TABLE_SETTINGS);
+    try (DBOptions database = new DBOptions().setUseDirectReads(!cached);
+        ColumnFamilyOptions family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(settings);
+        Options options = new Options(database, family);
         SstFileReader reader = new SstFileReader(options)) {
       reader.open(file.toString());
       reader.verifyChecksum();
@@ -68,11 +132,16 @@ public final class StoreFileCheck {
         verifySequenceField(file, name);
       }
     } catch (RocksDBException failure) {
-      if (!isDamage(failure)) {
+      if (isDamage(failure)) {
+        String reason = String.valueOf(failure.getMessage()).replace(file.toString(), name);
+        // the two checksums tell an operator nothing
+        throw new DamagedFileException(name, reason.replaceFirst(": stored.*?, type = \\d+ ", ""));
+      }
+      if (cached) {
         throw RocksKeys.toIoException(failure);
       }
-      throw new DamagedFileException(
-          name, String.valueOf(failure.getMessage()).replace(file.toString(), name));
+      // the file system may refuse direct I/O
+      verifyTable(file, name, true);
     }
   }
 
@@ -89,11 +158,14 @@ public final class StoreFileCheck {
     }
   }
 
-  /** Of the errors of the operating system, only that of the medium says something of the file. */
   private static boolean isDamage(RocksDBException failure) {
     Status status = failure.getStatus();
-    return status == null
-        || status.getCode() != Status.Code.IOError
-        || String.valueOf(failure.getMessage()).contains("Input/output error");
+    return status == null || status.getCode() != Status.Code.IOError || isOfMedium(failure);
+  }
+
+  /** Of the errors of the operating system, only this one says something about the file. */
+  private static boolean isOfMedium(Exception failure) {
+    return !(failure instanceof DamagedFileException)
+        && String.valueOf(failure.getMessage()).contains("Input/output error");
   }
 }

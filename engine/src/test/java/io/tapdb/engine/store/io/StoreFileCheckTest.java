@@ -3,15 +3,20 @@ package io.tapdb.engine.store.io;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.store.DamagedFileException;
+import io.tapdb.engine.store.EntriesFile;
+import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,5 +75,95 @@ class StoreFileCheckTest {
     }
     Files.delete(file);
     assertDamaged(file, "missing");
+  }
+
+  @Test
+  void aTableFileIsAlsoVerifiedPastThePageCache() throws IOException {
+    Path file = largest(".sst");
+    StoreFileCheck.verifyUncached(file);
+    flipInMiddle(file);
+    assertThatThrownBy(() -> StoreFileCheck.verifyUncached(file))
+        .isInstanceOf(DamagedFileException.class);
+  }
+
+  private static void flipInMiddle(Path file) throws IOException {
+    byte[] content = Files.readAllBytes(file);
+    content[content.length / 2] ^= 1;
+    Files.write(file, content);
+  }
+
+  @Test
+  void aFlippedBitOrACutInTheManifestIsFound() throws IOException {
+    Path file = largest("MANIFEST");
+    assertFlipsAreFound(file, 1);
+    byte[] sound = Files.readAllBytes(file);
+    for (int length : new int[] {sound.length - 1, 3, 0}) {
+      Files.write(file, Arrays.copyOf(sound, length));
+      assertDamaged(file, "cut to " + length);
+    }
+  }
+
+  @Test
+  void recordsOfALogMaySpanBlocks() throws IOException {
+    FileTrees.delete(directory.resolve("base"));
+    try (StableStore store = RocksStableStore.openLogged(directory.resolve("base"), 8 << 20)) {
+      for (int i = 1; i <= 3; i++) {
+        FlushRows row =
+            new FlushRows().put(Tables.id(20, Tables.POINT), new byte[1], new byte[40_000]);
+        store.flush(row, new OpTime(i, 1));
+      }
+    }
+    Path file = largest(".log");
+    assertFlipsAreFound(file, 4099);
+    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 32 << 10));
+    assertDamaged(file, "cut between two parts of a record");
+  }
+
+  @Test
+  void aFlippedBitOrACutInAFileOfEntriesIsFound() throws IOException {
+    Path file = directory.resolve(EntriesFile.NAME);
+    try (StableStore store = open();
+        StableSnapshot snapshot = store.snapshot();
+        OutputStream out = Files.newOutputStream(file)) {
+      EntriesFile.write(snapshot, out);
+    }
+    assertFlipsAreFound(file, 211);
+    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 1000));
+    assertDamaged(file, "cut");
+  }
+
+  private StableStore open() throws IOException {
+    return RocksStableStore.open(directory.resolve("base"), 8 << 20);
+  }
+
+  @Test
+  void anOpenStoreVerifiesOnlyItsOwnFiles() throws IOException {
+    try (StableStore store = open()) {
+      store.verifyFile("999999.sst");
+      store.verifyFile("../base/CURRENT");
+      for (Path file : List.of(largest(".sst"), largest("MANIFEST"))) {
+        String name = file.getFileName().toString();
+        store.verifyFile(name);
+        flipInMiddle(file);
+        assertThatThrownBy(() -> store.verifyFile(name)).isInstanceOf(DamagedFileException.class);
+      }
+    }
+  }
+
+  @Test
+  void aCheckpointNamesTheDamageThatItMeets() throws IOException {
+    try (StableStore store = open()) {
+      Path file = largest(".sst");
+      byte[] content = Files.readAllBytes(file);
+      content[10] ^= 1;
+      Files.write(file, content);
+      assertThatThrownBy(() -> store.checkpoint(1, List.of(EntriesFile.FORMAT)))
+          .isInstanceOf(DamagedFileException.class)
+          .hasMessageContaining(file.getFileName() + " is damaged");
+      Files.delete(file);
+      assertThatThrownBy(() -> store.checkpoint(2, List.of(RocksStableStore.FORMAT)))
+          .isInstanceOf(DamagedFileException.class)
+          .hasMessageContaining(file.getFileName() + " is damaged (it is missing)");
+    }
   }
 }

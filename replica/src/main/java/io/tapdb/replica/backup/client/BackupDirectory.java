@@ -3,11 +3,13 @@ package io.tapdb.replica.backup.client;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.FileSum;
 import io.tapdb.replica.backup.ManifestFile;
 import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.replica.sync.FileChecks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
@@ -201,11 +204,32 @@ public final class BackupDirectory {
   }
 
   /**
-   * Reads a file from beginning to end.
+   * Reads a file from beginning to end, and compares it with the checksum in its name and with
+   * those that its store has made.
    *
    * @throws TapdbException if it is missing or damaged, at the latest after its last piece
    */
   void read(StoredFile file, byte[] buffer, Pieces to) throws IOException {
+    if (file.part().equals(StoredFile.LOG)) {
+      // its batches are verified when they are decoded
+      readAsFetched(file, buffer, to);
+      return;
+    }
+    CompletableFuture<Void> verified = disk.verify(file, true);
+    readAsFetched(file, buffer, to);
+    IOException failure = FileChecks.failureOf(verified);
+    if (failure instanceof DamagedFileException damaged) {
+      throw FileSum.damaged(
+          disk.show(file.path()),
+          "it was so already when it was backed up ("
+              + damaged.reason()
+              + "); use a backup without it, and check the member that it came from");
+    } else if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private void readAsFetched(StoredFile file, byte[] buffer, Pieces to) throws IOException {
     FileSum sum = new FileSum();
     try (InputStream in = open(file.path())) {
       int length;

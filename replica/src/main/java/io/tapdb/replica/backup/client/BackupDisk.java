@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.backup.client;
 
+import io.tapdb.engine.store.DamagedFileException;
+import io.tapdb.replica.backup.StoredFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The file operations that a backup directory needs. Names are relative to the directory, with at
@@ -46,6 +49,15 @@ public interface BackupDisk {
 
   /** Waits until all finished drafts are durable under their names. */
   void settle() throws IOException;
+
+  /**
+   * Begins to compare a file of a store, which may be a draft just finished, with the checksums
+   * that were made when its data were written. The result fails with a {@link DamagedFileException}
+   * if they differ.
+   *
+   * @param beingRead whether the caller reads it too; otherwise it is kept out of the page cache
+   */
+  CompletableFuture<Void> verify(StoredFile file, boolean beingRead);
 
   /** Creates or empties a file, whose name is durable when this returns. */
   Output create(String name) throws IOException;

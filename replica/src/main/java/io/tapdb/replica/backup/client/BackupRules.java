@@ -19,4 +19,9 @@ public interface BackupRules {
   default boolean describesLast() {
     return true;
   }
+
+  /** Whether files, fetched or shared, are compared with the checksums in them. */
+  default boolean verifiesFiles() {
+    return true;
+  }
 }

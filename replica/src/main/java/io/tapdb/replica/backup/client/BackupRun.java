@@ -4,16 +4,22 @@ package io.tapdb.replica.backup.client;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.backup.LogBatch;
 import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.replica.sync.OpTimeField;
 import io.tapdb.replica.sync.PeerCalls;
+import io.tapdb.replica.sync.SourceDamage;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Takes one backup. If the source fails, it begins again, perhaps at another member and never with
@@ -26,12 +32,14 @@ import java.util.List;
  *   choosing   opening    a suitable member has answered hello: {@link #attempt}
  *   opening    fetching   the member holds a checkpoint that is not behind the directory or an
  *                         earlier attempt: {@link #opened(Doc)}
- *   fetching   done       all files are durable; only then is the manifest published, and old
- *                         backups are pruned: {@link Fetching#fetched}
+ *   fetching   done       all files are durable and sound; only then is the manifest published,
+ *                         and old backups are pruned: {@link Fetching#fetched}
  *   attempt    pausing    no member is suitable, or the source refuses, is silent, lags or is no
  *                         longer the primary: {@link #broken}
+ *   attempt    pausing    the source is damaged, and is passed over from now on: {@link #avoid}
  *   pausing    choosing   half a second has passed
- *   attempt    failed     the same, after too many attempts or too long without progress
+ *   attempt    failed     the same, after too many attempts, too long without progress, or with
+ *                         no sound member left
  *   any        failed     the directory is locked by another run, cannot be written or has backups
  *                         of another source, or the source refuses the user: {@link #fail}
  *   any        stopped    the caller ends the run: {@link #stop}
@@ -44,6 +52,7 @@ import java.util.List;
 public final class BackupRun {
   private static final long PAUSE_MILLIS = 500;
   private static final long CLOSE_MILLIS = 2000;
+  private static final long VERIFY_MILLIS = 60_000;
   private static final String LOCK = "backup.lock";
 
   /** Each attempt makes some progress, also if the source can never read one of its files. */
@@ -62,6 +71,9 @@ public final class BackupRun {
 
     /** That many more bytes need not be fetched, because the directory has them; before a move. */
     default void found(long bytes) {}
+
+    /** A file of the directory is damaged, and is fetched again. */
+    default void mending(String problem) {}
 
     /** An attempt has failed, and another follows. */
     default void retrying(String reason) {}
@@ -87,6 +99,13 @@ public final class BackupRun {
   private final SourceChoice choice;
   private final Doc partial;
   private final Listener listener;
+
+  /** The files that have been verified, so that later attempts do not read them again. */
+  private final Set<StoredFile> sound = new HashSet<>();
+
+  /** The members from which a file has arrived damaged that they have not found damaged. */
+  private final Set<HostPort> suspected = new HashSet<>();
+
   private int keep;
   private boolean fullSpeed;
   private boolean published;
@@ -140,13 +159,17 @@ public final class BackupRun {
 
   /** Begins; on any thread. */
   public void start() {
-    calls = new SourceCalls(ports, this::broken, this::fail);
+    newCalls();
     ports.loop().execute(() -> calls.run(this::begin));
   }
 
   /** Ends the run without notifying the listener; on any thread. */
   public void stop() {
     ports.loop().execute(() -> leave(this::unlock));
+  }
+
+  private void newCalls() {
+    calls = new SourceCalls(ports, this::broken, this::avoid, this::fail);
   }
 
   private void begin() throws IOException {
@@ -173,7 +196,9 @@ public final class BackupRun {
   private void opened(Doc reply) throws IOException {
     opened = BackupRequests.Opened.read(reply);
     BackupManifest wanted = opened.description();
-    if (address.preference() == SourceAddress.Preference.PRIMARY && !wanted.source().primary()) {
+    if (address.preference() == SourceAddress.Preference.PRIMARY
+        && !choice.avoidsAny()
+        && !wanted.source().primary()) {
       calls.breakOff(0, source + " is no longer the primary");
       return;
     }
@@ -204,17 +229,8 @@ public final class BackupRun {
     done = 0;
     shared = 0;
     listener.opened(opened.description());
-    fetch =
-        new FileFetch(
-            ports.directory().disk(),
-            ports.clock(),
-            ports.rules(),
-            calls,
-            source,
-            opened,
-            new FetchPace(fullSpeed),
-            new Fetching());
-    fetch.start(previous);
+    fetch = new FileFetch(ports, calls, source, opened, new FetchPace(fullSpeed), new Fetching());
+    fetch.start(previous, sound);
   }
 
   private final class Fetching implements FileFetch.Listener {
@@ -229,6 +245,23 @@ public final class BackupRun {
         listener.found(more);
       }
       listener.moved(done);
+    }
+
+    @Override
+    public void mending(String problem) {
+      listener.mending(problem);
+    }
+
+    @Override
+    public void damaged(DamagedFileException file) {
+      leave(() -> {});
+      newCalls();
+      calls.ask(
+          source,
+          BackupRequests.verify(file.file()),
+          VERIFY_MILLIS,
+          reply -> blame(file, null),
+          answer -> blame(file, answer));
     }
 
     @Override
@@ -256,16 +289,57 @@ public final class BackupRun {
     }
   }
 
+  /** A member that has not found the damage in its own file gets a second attempt. */
+  private void blame(DamagedFileException file, PeerCalls.Failure answer) {
+    String reason = SourceDamage.explain(file, answer);
+    if ((answer != null && SourceDamage.isReportedBy(answer)) || !suspected.add(source)) {
+      avoid(source, reason);
+    } else {
+      calls.breakOff(0, source + ": " + reason);
+    }
+  }
+
+  /** Who stands in for the member must have all that it knows to be committed. */
+  private void avoid(HostPort member, String reason) {
+    choice.avoid(member, reason);
+    leave(() -> {});
+    newCalls();
+    Runnable goOn = () -> calls.breakOff(0, member + ": " + reason);
+    calls.greet(
+        member,
+        hello -> {
+          Value last = hello.get("lastWrite");
+          OpTime committed =
+              last.isDocument() ? OpTimeField.read(last.doc().get("majorityOpTime")) : null;
+          notBefore(committed == null ? OpTime.NULL : committed);
+          goOn.run();
+        },
+        silent -> goOn.run());
+  }
+
+  private TapdbException noSoundSource() {
+    return new TapdbException(
+        ErrorCode.DATA_CORRUPTION_DETECTED,
+        choice.damage()
+            + ". No other member could be the source: keep the earlier backups, and back up a"
+            + " member with sound data, or restore one of them");
+  }
+
   private void broken(PeerCalls.Failure failure) {
     long now = ports.clock().nanos();
     failingSince = failingSince == null ? Long.valueOf(now) : failingSince;
-    if (attempts >= MAX_ATTEMPTS || now - failingSince >= address.timeoutMillis() * 1_000_000) {
-      fail(new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
+    if (attempts >= MAX_ATTEMPTS
+        || now - failingSince >= address.timeoutMillis() * 1_000_000
+        || choice.avoidsAll()) {
+      fail(
+          choice.avoidsAny()
+              ? noSoundSource()
+              : new TapdbException(ErrorCode.HOST_UNREACHABLE, failure.reason()));
       return;
     }
     leave(() -> {});
     listener.retrying(failure.reason());
-    calls = new SourceCalls(ports, this::broken, this::fail);
+    newCalls();
     calls.later(PAUSE_MILLIS, this::attempt);
   }
 

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.backup.client;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.sync.FileChecks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,15 +20,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Brings the files of one open backup into the directory: first the oplog, which the source may
- * drop, then the files of its stores, except for those that the directory has. Confined to the
- * loop.
+ * drop, then the files of its stores, except for those that the directory has. Each file, fetched
+ * or found, is verified meanwhile. Confined to the loop.
  */
 final class FileFetch implements Closeable {
   private static final int CHUNK_BYTES = 4 << 20;
@@ -33,8 +38,13 @@ final class FileFetch implements Closeable {
   /** Many table files are a little longer than a chunk; their ends need no request of their own. */
   private static final int LAST_CHUNK_BYTES = CHUNK_BYTES + CHUNK_BYTES / 4;
 
+  private static final int BUFFER_BYTES = 64 << 10;
+
   /** A slow disk reads 10 MB a second. */
   private static final long BYTES_PER_MILLI = 10_000;
+
+  /** The source releases a backup that nobody asks for in ten minutes. */
+  private static final long KEEP_MILLIS = 60_000;
 
   /** Receives progress and the end. */
   interface Listener {
@@ -46,6 +56,13 @@ final class FileFetch implements Closeable {
      */
     void moved(long done, int received);
 
+    /** A file of the directory is damaged, and is fetched again. */
+    void mending(String problem);
+
+    /** A file has arrived damaged; nothing more is fetched. */
+    void damaged(DamagedFileException file);
+
+    /** All files are there and sound. */
     void fetched(List<StoredFile> files) throws IOException;
   }
 
@@ -68,6 +85,7 @@ final class FileFetch implements Closeable {
     }
   }
 
+  private final BackupDirectory directory;
   private final BackupDisk disk;
   private final NodeClock clock;
   private final BackupRules rules;
@@ -84,23 +102,30 @@ final class FileFetch implements Closeable {
   private final Deque<Chunk> asked = new ArrayDeque<>();
 
   private final NavigableMap<String, Long> present = new TreeMap<>();
+  private final FileChecks checks;
+  private Set<StoredFile> sound = new HashSet<>();
+  private boolean fetching;
+  private boolean pausing;
+  private boolean keeping;
+  private DamagedFileException damaged;
+  private IOException unreadable;
   private long askedBytes;
   private long nextOffset;
   private StoringFile writing;
 
   FileFetch(
-      BackupDisk disk,
-      NodeClock clock,
-      BackupRules rules,
+      BackupPorts ports,
       SourceCalls calls,
       HostPort source,
       BackupRequests.Opened opened,
       FetchPace pace,
       Listener listener) {
     this.pace = pace;
-    this.disk = disk;
-    this.clock = clock;
-    this.rules = rules;
+    this.directory = ports.directory();
+    this.disk = directory.disk();
+    this.clock = ports.clock();
+    this.rules = ports.rules();
+    this.checks = new FileChecks(ports.loop(), () -> calls.run(this::verified));
     this.calls = calls;
     this.source = source;
     this.opened = opened;
@@ -111,8 +136,10 @@ final class FileFetch implements Closeable {
    * Begins.
    *
    * @param previous the newest backup in the directory, or null
+   * @param verified the files that earlier attempts have found sound; this one adds to them
    */
-  void start(BackupManifest previous) throws IOException {
+  void start(BackupManifest previous, Set<StoredFile> verified) throws IOException {
+    sound = verified;
     disk.settle();
     present.putAll(disk.list(StoredFile.DIRECTORY));
     BackupManifest wanted = opened.description();
@@ -142,9 +169,63 @@ final class FileFetch implements Closeable {
     return present.getOrDefault(file.storedName(), -1L) == file.bytes();
   }
 
-  private void found(StoredFile file) {
+  /** The checksums in a table file cover all of it; other files need that in their name too. */
+  private void found(StoredFile file) throws IOException {
+    if (!rules.verifiesFiles() || sound.contains(file)) {
+      share(file);
+    } else if (file.isTable()) {
+      checks.add(disk.verify(file, false), failure -> sharedWasVerified(file, failure));
+    } else {
+      try {
+        directory.read(file, new byte[BUFFER_BYTES], (offset, bytes, length) -> {});
+        share(file);
+      } catch (TapdbException unsound) {
+        mend(file);
+      }
+    }
+  }
+
+  private void sharedWasVerified(StoredFile file, IOException failure) {
+    if (failure == null) {
+      share(file);
+    } else {
+      mend(file);
+    }
+  }
+
+  private void share(StoredFile file) {
+    sound.add(file);
     stored.add(file);
     listener.moved(file.bytes(), 0);
+  }
+
+  /** If the source has what the file once had, it gets the same name, and mends earlier backups. */
+  private void mend(StoredFile file) {
+    listener.mending(disk.show(file.path()) + " is damaged");
+    toFetch.add(file);
+  }
+
+  private void fetchedWasVerified(StoredFile file, IOException failure) {
+    if (failure == null) {
+      sound.add(file);
+    } else if (failure instanceof DamagedFileException arrived) {
+      damaged = arrived;
+    } else {
+      unreadable = failure;
+    }
+  }
+
+  private void verified() throws IOException {
+    if (fetching && !pausing) {
+      fetch();
+    }
+  }
+
+  /** Shows the source that the tool is alive while it only verifies. */
+  private void keepOpen() {
+    Doc nothing = BackupRequests.read(opened.id(), opened.description().files().getFirst(), 0, 0);
+    calls.tell(source, nothing, SourceCalls.ANSWER_MILLIS, () -> {});
+    calls.later(KEEP_MILLIS, this::keepOpen);
   }
 
   private void fetchLog(OpTime after) {
@@ -194,6 +275,15 @@ final class FileFetch implements Closeable {
   }
 
   private void fetch() throws IOException {
+    fetching = true;
+    pausing = false;
+    if (unreadable != null) {
+      throw unreadable;
+    }
+    if (damaged != null) {
+      listener.damaged(damaged);
+      return;
+    }
     while (!toFetch.isEmpty() && pace.hasRoom(asked.size(), askedBytes)) {
       Chunk chunk = new Chunk(toFetch.element(), nextOffset);
       nextOffset = chunk.isLast() ? 0 : nextOffset + chunk.bytes;
@@ -209,9 +299,12 @@ final class FileFetch implements Closeable {
           SourceCalls.ANSWER_MILLIS,
           reply -> arrived(chunk, reply));
     }
-    if (asked.isEmpty()) {
+    if (asked.isEmpty() && checks.areDone()) {
       stored.sort(Comparator.comparing(StoredFile::storedName));
       listener.fetched(stored);
+    } else if (asked.isEmpty() && !keeping) {
+      keeping = true;
+      calls.later(KEEP_MILLIS, this::keepOpen);
     }
   }
 
@@ -229,6 +322,7 @@ final class FileFetch implements Closeable {
     boolean busy = reply.get(BackupRequests.BUSY).sameBytes(Value.TRUE);
     long pause = pace.arrived(chunk.bytes, clock.nanos() - chunk.askedNanos, busy);
     if (pause > 0 && asked.isEmpty() && !toFetch.isEmpty()) {
+      pausing = true;
       calls.later(pause, this::fetch);
     } else {
       fetch();
@@ -242,19 +336,24 @@ final class FileFetch implements Closeable {
     ByteBuffer content = chunk.content;
     writing.write(content.array(), content.arrayOffset() + content.position(), chunk.bytes);
     if (chunk.isLast()) {
-      finish(chunk.file.part(), chunk.file.name());
+      StoredFile file = finish(chunk.file.part(), chunk.file.name());
+      if (rules.verifiesFiles()) {
+        checks.add(disk.verify(file, false), failure -> fetchedWasVerified(file, failure));
+      }
     }
     listener.moved(chunk.bytes, chunk.bytes);
   }
 
-  private void finish(String part, String name) throws IOException {
+  private StoredFile finish(String part, String name) throws IOException {
     stored.add(writing.finish(part, name));
     writing = null;
+    return stored.getLast();
   }
 
-  /** Deletes the file that is incomplete. */
+  /** Ends the verifications, and deletes the file that is incomplete. */
   @Override
   public void close() throws IOException {
+    checks.cancel();
     if (writing != null) {
       writing.close();
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.backup.client;
 
+import io.tapdb.engine.store.FileChecksums;
+import io.tapdb.replica.backup.StoredFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /** A backup directory on the heap that can lose power: for simulations and tests. */
@@ -83,6 +86,13 @@ public final class HeapBackupDisk implements BackupDisk {
   @Override
   public void settle() {
     unsettled.clear();
+  }
+
+  @Override
+  public CompletableFuture<Void> verify(StoredFile file, boolean beingRead) {
+    Content content = files.get(file.path());
+    return FileChecksums.verified(
+        file.name(), content == null ? new byte[0] : content.bytes.toByteArray());
   }
 
   @Override

@@ -73,6 +73,10 @@ public final class OplogArchiver {
   private OpTime needed = OpTime.NULL;
 
   private boolean wantsBackup;
+
+  /** Whether the backup in progress only shortens a restore. */
+  private boolean dispensable;
+
   private boolean stopped;
 
   /** Whether the source has ever answered; from then on it is waited for without a limit. */
@@ -109,7 +113,7 @@ public final class OplogArchiver {
       calls.end();
     }
     connected = false;
-    calls = new SourceCalls(ports, this::broken, this::fail);
+    calls = new SourceCalls(ports, this::broken, this::avoid, this::fail);
     return calls;
   }
 
@@ -195,9 +199,14 @@ public final class OplogArchiver {
   private void store(LogBatch batch) throws IOException {
     boolean completed = log.append(batch);
     storedMillis = batch.millis();
+    if (!batch.isEmpty()) {
+      // the damaged entries may be behind
+      choice.avoidNone();
+    }
     movedNanos = ports.clock().nanos();
     listener.reached(batch.last(), batch.millis());
     if (completed && run == null && hasOutgrownBackup()) {
+      dispensable = true;
       takeBackup();
     }
   }
@@ -216,6 +225,17 @@ public final class OplogArchiver {
     return since > Math.max(newest.bytes(), limits.minLogBytes());
   }
 
+  /** Entries that no member can read are as lost as those that all have dropped. */
+  private void avoid(HostPort member, String reason) {
+    choice.avoid(member, reason);
+    listener.retrying(member + ": " + reason);
+    if (choice.avoidsAll()) {
+      newCalls().later(PAUSE_MILLIS, this::beginAgain);
+    } else {
+      newCalls().later(PAUSE_MILLIS, this::connect);
+    }
+  }
+
   private void broken(PeerCalls.Failure failure) {
     if (failure.code() == ErrorCode.CHANGE_STREAM_HISTORY_LOST.code()) {
       newCalls().run(this::beginAgain);
@@ -231,6 +251,8 @@ public final class OplogArchiver {
   }
 
   private void beginAgain() throws IOException {
+    choice.avoidNone();
+    dispensable = false;
     needed = log.at();
     log.close();
     log = null;
@@ -284,6 +306,11 @@ public final class OplogArchiver {
     }
 
     @Override
+    public void mending(String problem) {
+      listener.mending(problem);
+    }
+
+    @Override
     public void retrying(String reason) {
       listener.retrying(reason);
     }
@@ -291,6 +318,7 @@ public final class OplogArchiver {
     @Override
     public void done(BackupManifest backup, BackupRun.Totals totals) {
       run = null;
+      dispensable = false;
       listener.done(backup, totals);
       if (wantsBackup) {
         takeBackup();
@@ -299,6 +327,13 @@ public final class OplogArchiver {
 
     @Override
     public void failed(TapdbException why) {
+      if (dispensable && why.code() == ErrorCode.DATA_CORRUPTION_DETECTED) {
+        // the last backup and the oplog since are all the more needed; the next file tries again
+        run = null;
+        dispensable = false;
+        listener.retrying(why.getMessage());
+        return;
+      }
       boolean passes =
           why.code() == ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS
               || (established && why.code() == ErrorCode.HOST_UNREACHABLE);

@@ -7,7 +7,9 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.sync.PeerCalls;
+import io.tapdb.replica.sync.SourceDamage;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -31,6 +33,7 @@ final class SourceCalls {
   private final BackupPorts ports;
   private final PeerCalls calls;
   private final Consumer<PeerCalls.Failure> broken;
+  private final BiConsumer<HostPort, String> damaged;
   private final Consumer<TapdbException> failed;
   private boolean ended;
 
@@ -38,13 +41,18 @@ final class SourceCalls {
    * Begins an attempt; at most one of the callbacks is called, once.
    *
    * @param broken called if the source does not answer as it should
+   * @param damaged called if a member says that it is damaged
    * @param failed called if it is pointless to try again
    */
   SourceCalls(
-      BackupPorts ports, Consumer<PeerCalls.Failure> broken, Consumer<TapdbException> failed) {
+      BackupPorts ports,
+      Consumer<PeerCalls.Failure> broken,
+      BiConsumer<HostPort, String> damaged,
+      Consumer<TapdbException> failed) {
     this.ports = ports;
     this.calls = new PeerCalls(ports.peers(), ports.loop());
     this.broken = broken;
+    this.damaged = damaged;
     this.failed = failed;
   }
 
@@ -152,6 +160,9 @@ final class SourceCalls {
               by + " runs a version of TapDB that cannot be backed up while it runs; upgrade it"));
     } else if (isFinal(failure)) {
       fail(new TapdbException(ErrorCode.of(failure.code()), by + ": " + failure.reason()));
+    } else if (SourceDamage.isReportedBy(failure)) {
+      ended = true;
+      damaged.accept(by, failure.reason());
     } else {
       breakOff(failure.code(), by + ": " + failure.reason());
     }

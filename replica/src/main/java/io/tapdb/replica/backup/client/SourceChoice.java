@@ -7,10 +7,13 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.backup.client.SourceAddress.Preference;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Finds the member that a tool talks to, and remembers the others. Not thread-safe. */
 public final class SourceChoice {
@@ -24,6 +27,9 @@ public final class SourceChoice {
   private final boolean takesOtherRole;
   private final String whyNoSecondary;
   private final Set<HostPort> known = new LinkedHashSet<>();
+
+  /** The members that cannot send sound data, and why. */
+  private final Map<HostPort, String> damaged = new LinkedHashMap<>();
 
   /** Chooses the source of a backup by the preference of the address. */
   SourceChoice(SourceAddress address) {
@@ -63,6 +69,34 @@ public final class SourceChoice {
   /** Whether the source should be the primary, if there is one. */
   boolean prefersPrimary() {
     return prefersPrimary;
+  }
+
+  /**
+   * Passes over a member from now on. A secondary may then stand in for the primary, so the caller
+   * must see to it that it has caught up.
+   */
+  void avoid(HostPort member, String reason) {
+    damaged.put(member, reason);
+  }
+
+  /** Lets the members that were avoided be chosen again. */
+  void avoidNone() {
+    damaged.clear();
+  }
+
+  boolean avoidsAny() {
+    return !damaged.isEmpty();
+  }
+
+  boolean avoidsAll() {
+    return damaged.keySet().containsAll(known);
+  }
+
+  /** Why members are avoided. */
+  String damage() {
+    return damaged.entrySet().stream()
+        .map(each -> each.getKey() + ": " + each.getValue())
+        .collect(Collectors.joining("; "));
   }
 
   /** Asks all members for their roles; breaks the attempt off if none is suitable. */
@@ -108,12 +142,15 @@ public final class SourceChoice {
       learn(hello.get("hosts"));
       learn(hello.get("passives"));
       boolean primary = hello.get("isWritablePrimary").sameBytes(Value.TRUE);
-      if (!primary && !hello.get("secondary").sameBytes(Value.TRUE)) {
+      if (damaged.containsKey(host)) {
+        passOver(host, damaged.get(host));
+      } else if (!primary && !hello.get("secondary").sameBytes(Value.TRUE)) {
         passOver(host, "it is neither primary nor secondary");
       } else if (set.isEmpty() || primary == prefersPrimary) {
         choose(host);
       } else {
-        secondBest = takesOtherRole ? host : null;
+        boolean willDo = takesOtherRole || (prefersPrimary && avoidsAny());
+        secondBest = willDo ? host : null;
         passOver(host, primary ? "it is the primary" : whyNoSecondary);
       }
     }

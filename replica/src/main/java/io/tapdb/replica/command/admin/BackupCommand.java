@@ -33,6 +33,7 @@ public final class BackupCommand extends Command {
           BackupRequests.OPEN,
           BackupRequests.READ,
           BackupRequests.CHECKSUM,
+          BackupRequests.VERIFY,
           BackupRequests.LOG,
           BackupRequests.CLOSE,
           BackupRequests.RECEIVED,
@@ -65,7 +66,7 @@ public final class BackupCommand extends Command {
     try {
       invocation.reply(answer(arguments));
     } catch (IOException failed) {
-      throw BackupSource.unreadable(failed);
+      throw source.unreadable(failed);
     }
   }
 
@@ -85,6 +86,10 @@ public final class BackupCommand extends Command {
       } else {
         source.close(id);
       }
+      return new DocWriter();
+    }
+    if (arguments.has(BackupRequests.VERIFY)) {
+      source.verify(arguments.requiredString(BackupRequests.VERIFY));
       return new DocWriter();
     }
     String part = arguments.requiredString(BackupRequests.PART);

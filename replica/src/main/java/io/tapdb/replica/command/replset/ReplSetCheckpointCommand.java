@@ -31,6 +31,7 @@ public final class ReplSetCheckpointCommand extends Command {
           CheckpointRequests.AGAIN,
           CheckpointRequests.DIGEST,
           CheckpointRequests.READ,
+          CheckpointRequests.VERIFY,
           CheckpointRequests.KEEP,
           CheckpointRequests.CLOSE,
           CheckpointRequests.FILE,
@@ -58,6 +59,9 @@ public final class ReplSetCheckpointCommand extends Command {
         invocation.reply(CheckpointRequests.content(read(arguments)));
       } else if (arguments.has(CheckpointRequests.DIGEST)) {
         invocation.reply(CheckpointRequests.digested(digest(arguments)));
+      } else if (arguments.has(CheckpointRequests.VERIFY)) {
+        checkpoints.verify(arguments.requiredString(CheckpointRequests.VERIFY));
+        invocation.replyOk();
       } else if (arguments.has(CheckpointRequests.KEEP)) {
         checkpoints.keep(arguments.number(CheckpointRequests.KEEP, 0));
         invocation.replyOk();

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
+
+/**
+ * Compares the files of a store that can be read from front to back with the checksums in them:
+ * RocksDB's manifest and write-ahead log, and files of entries. Table files need RocksDB itself.
+ * Its file of options has no checksum, and is never read.
+ */
+public final class FileChecksums {
+  private static final int BLOCK_BYTES = 32 << 10;
+
+  /** Of a record in RocksDB's logs: checksum, length and type. */
+  private static final int HEADER_BYTES = 7;
+
+  private static final int LENGTH_AT = 4;
+  private static final int TYPE_AT = 6;
+  private static final int FIRST_PART = 2;
+  private static final int MIDDLE_PART = 3;
+  private static final int MASK_ROTATION = 15;
+  private static final int MASK = 0xa282ead8;
+
+  private FileChecksums() {}
+
+  /**
+   * Verifies a file, or the beginning of a log that still grows.
+   *
+   * @param name its name in a store, which says what it is
+   * @param length how many bytes it must have
+   * @throws DamagedFileException if it is damaged
+   */
+  public static void verify(String name, InputStream in, long length) throws IOException {
+    if (name.equals(EntriesFile.NAME) || MemoryImage.isName(name)) {
+      verifyEntries(name, in, length);
+    } else if (name.startsWith("MANIFEST-") && length == 0) {
+      throw cut(name);
+    } else if (name.startsWith("MANIFEST-") || name.endsWith(".log")) {
+      verifyLog(name, in, length);
+    } else if (name.equals("CURRENT")
+        && !new String(in.readNBytes(64), StandardCharsets.ISO_8859_1).matches("MANIFEST-\\d+\n")) {
+      throw new DamagedFileException(name, "it does not name a manifest");
+    }
+  }
+
+  /** The same for a file on the heap, with the outcome that the ports of copies report. */
+  public static CompletableFuture<Void> verified(String name, byte[] content) {
+    try {
+      verify(name, new ByteArrayInputStream(content), content.length);
+      return CompletableFuture.completedFuture(null);
+    } catch (IOException damaged) {
+      return CompletableFuture.failedFuture(damaged);
+    }
+  }
+
+  private static void verifyEntries(String name, InputStream in, long length) throws IOException {
+    CRC32C crc = new CRC32C();
+    byte[] block = new byte[BLOCK_BYTES];
+    for (long left = length - Long.BYTES; left > 0; left -= BLOCK_BYTES) {
+      crc.update(read(name, in, block, left));
+    }
+    if (read(name, in, block, Long.BYTES).getLong() != crc.getValue()) {
+      throw new DamagedFileException(name, "its checksum is wrong");
+    }
+  }
+
+  /** A record that does not fit into its block is split into parts, each with a header. */
+  private static void verifyLog(String name, InputStream in, long length) throws IOException {
+    byte[] block = new byte[BLOCK_BYTES];
+    int type = 0;
+    for (long begin = 0; begin < length; begin += BLOCK_BYTES) {
+      ByteBuffer records = read(name, in, block, length - begin).order(ByteOrder.LITTLE_ENDIAN);
+      int at = 0;
+      while (at < records.limit() && at + HEADER_BYTES <= BLOCK_BYTES) {
+        int end = at + HEADER_BYTES + lengthAt(block, at);
+        if (end > records.limit() || records.getInt(at) != masked(block, at + TYPE_AT, end)) {
+          throw new DamagedFileException(
+              name, "the record at byte " + (begin + at) + " is cut or has a wrong checksum");
+        }
+        type = block[at + TYPE_AT];
+        at = end;
+      }
+    }
+    if (type == FIRST_PART || type == MIDDLE_PART) {
+      throw cut(name);
+    }
+  }
+
+  private static int lengthAt(byte[] block, int record) {
+    return Byte.toUnsignedInt(block[record + LENGTH_AT])
+        | (Byte.toUnsignedInt(block[record + LENGTH_AT + 1]) << 8);
+  }
+
+  private static int masked(byte[] block, int from, int to) {
+    CRC32C crc = new CRC32C();
+    crc.update(block, from, to - from);
+    return Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK;
+  }
+
+  /** Reads that many bytes, but at most a block. */
+  private static ByteBuffer read(String name, InputStream in, byte[] block, long bytes)
+      throws IOException {
+    int wanted = (int) Math.min(block.length, bytes);
+    if (in.readNBytes(block, 0, wanted) < wanted) {
+      throw cut(name);
+    }
+    return ByteBuffer.wrap(block, 0, wanted);
+  }
+
+  private static DamagedFileException cut(String name) {
+    return new DamagedFileException(name, "it is cut");
+  }
+}
