@@ -74,6 +74,19 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} is {{ $value | humanizePercentage }} full.
           description: Enlarge it. On a full disk all writes fail, deletes too.
+      - alert: TapDBDamageFound
+        expr: tapdb_damaged_files{job="tapdb"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has found damage in {{ $value }} of its files."
+          description: replSetHealth on that member names them, and says what to do. Look at its disk.
+      - alert: TapDBScrubOverdue
+        expr: tapdb_scrub_age_seconds{job="tapdb"} > 7 * 86400
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has finished no search for damage for {{ $value | humanizeDuration }}."
+          description: Look at scrubIntervalSecs, scrubMBPerSec and log line 7310962, or run the command scrub.
       - alert: TapDBHeapNearlyFull
         expr: increase(tapdb_backstop_shortages_total{job="tapdb"}[1h]) > 0
         labels: {severity: warning}

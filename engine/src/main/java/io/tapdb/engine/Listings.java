@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -20,6 +22,8 @@ import io.tapdb.engine.query.CollectionDigest;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.Validation;
 import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.DamagedDataException;
+import io.tapdb.oplog.DiskFullException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -28,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -320,27 +325,49 @@ public final class Listings {
   /**
    * Compares every index of a collection with its documents.
    *
+   * @param met is told if the collection cannot be read to its end
    * @return the findings as shown by {@code validate}, or null if there is no such collection
    */
-  public Doc validate(Namespace namespace, Operation operation) {
+  public Doc validate(
+      Namespace namespace, Operation operation, BiConsumer<Namespace, DamagedDataException> met) {
     DataSet set = set(namespace);
     try (ReadView readView = set.readView()) {
       CollectionEntry collection = readView.find(namespace);
       readView.catalog().refuseView(namespace);
-      return collection == null
-          ? null
-          : Validation.run(collection, readView, queries.parsing(operation));
+      return collection == null ? null : validate(collection, readView, operation, met);
+    }
+  }
+
+  private Doc validate(
+      CollectionEntry collection,
+      ReadView readView,
+      Operation operation,
+      BiConsumer<Namespace, DamagedDataException> met) {
+    try {
+      return Validation.run(collection, readView, queries.parsing(operation));
+    } catch (DamagedDataException unreadable) {
+      if (DiskFullException.isReportedBy(unreadable.getMessage())) {
+        throw new TapdbException(ErrorCode.OPERATION_FAILED, unreadable.getMessage());
+      }
+      met.accept(collection.namespace(), unreadable);
+      return Validation.ofUnreadable(collection, unreadable);
     }
   }
 
   /** Validates every collection, system and hidden ones too, and returns the damage in words. */
   public List<String> validateAll(Operation operation) {
+    return validateAll(operation, (namespace, unreadable) -> {});
+  }
+
+  /** The same, and tells which collections could not be read to their end. */
+  public List<String> validateAll(
+      Operation operation, BiConsumer<Namespace, DamagedDataException> met) {
     List<String> errors = new ArrayList<>();
     for (DataSet set : List.of(replicated, local)) {
       try (ReadView readView = set.readView()) {
         for (CollectionEntry each : readView.catalog().all()) {
           operation.checkForInterrupt();
-          errors.addAll(Validation.errors(each, readView, queries.parsing(operation)));
+          errors.addAll(Validation.errorsIn(validate(each, readView, operation, met)));
         }
       }
     }

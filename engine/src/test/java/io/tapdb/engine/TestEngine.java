@@ -573,7 +573,7 @@ public final class TestEngine {
 
   /** The findings of a validation; empty if there are none. */
   public String problems() {
-    Doc report = engine.listings().validate(COLL, Operation.UNSTOPPABLE);
+    Doc report = engine.listings().validate(COLL, Operation.UNSTOPPABLE, (of, met) -> {});
     return report == null || report.get("valid").bool() ? "" : report.toString();
   }
 }

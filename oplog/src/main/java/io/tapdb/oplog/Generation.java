@@ -15,7 +15,7 @@ import java.io.IOException;
  * @param cut the last truncation point: from here on only records of this generation are valid
  */
 record Generation(int number, long cut) {
-  private static final String FILE = "GENERATION";
+  private static final String FILE = Oplog.GENERATION_FILE;
   private static final int BYTES = 16;
 
   static Generation read(LogDisk disk) throws IOException {

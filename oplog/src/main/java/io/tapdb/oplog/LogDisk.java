@@ -21,6 +21,16 @@ public interface LogDisk {
   /** Opens a file that exists. */
   LogFile open(String name) throws IOException;
 
+  /** Opens a file to read what is on the disk, past any cache. */
+  default LogFile openUncached(String name) throws IOException {
+    return open(name);
+  }
+
+  /** Like {@link #read}, but past any cache. */
+  default byte[] readUncached(String name) throws IOException {
+    return read(name);
+  }
+
   void delete(String name) throws IOException;
 
   /** The content of a small file, or null if there is none of that name. */

@@ -3,6 +3,7 @@ package io.tapdb.oplog;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,6 +19,9 @@ import java.util.List;
  * disk, as a new {@code Generation}, before anything overwrites the removed entries.
  */
 public final class Oplog implements Closeable {
+  /** The one small file of the log. It begins with the CRC-32C of its other bytes. */
+  public static final String GENERATION_FILE = "GENERATION";
+
   private final LogDisk disk;
   private final String recoveryMessage;
 
@@ -315,6 +319,22 @@ public final class Oplog implements Closeable {
       segment = segments.before(timestamp);
     }
     return segment == null ? OpTime.NULL : segment.lastBefore(timestamp, written);
+  }
+
+  /** A check for the file of each segment, the oldest first and the spare one last. */
+  public synchronized List<SegmentCheck> checks() {
+    List<Segment> all = segments.all();
+    List<SegmentCheck> checks = new ArrayList<>();
+    for (int at = 0; at < all.size(); at++) {
+      OpTime next = at + 1 < all.size() ? all.get(at + 1).header().first() : OpTime.NULL;
+      checks.add(SegmentCheck.of(disk, all.get(at), generation, written, next));
+    }
+    SpareSegment spare = space.spare();
+    if (spare != null) {
+      SegmentCheck.Content none = new SegmentCheck.Content(null, generation, 0, last, OpTime.NULL);
+      checks.add(new SegmentCheck(disk, spare.number(), spare.file().size(), none));
+    }
+    return checks;
   }
 
   synchronized List<Segment> allSegments() {

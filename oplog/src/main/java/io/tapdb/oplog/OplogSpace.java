@@ -112,6 +112,11 @@ public final class OplogSpace {
         && (bytes <= roomInSegment || (spare != null && bytes <= maxBytesAtOnce()));
   }
 
+  /** The spare segment, or null; under the log's lock. */
+  SpareSegment spare() {
+    return spare;
+  }
+
   /** Hands over the file of the spare segment, which must exist; under the log's lock. */
   LogFile takeSpare() {
     LogFile file = spare.file();

@@ -23,6 +23,9 @@ import java.util.zip.CRC32C;
 final class RecordFormat {
   static final int HEADER_BYTES = 40;
 
+  /** Where the bytes begin that the checksum covers. */
+  static final int SUMMED_FROM = 8;
+
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle LONG =
@@ -46,7 +49,7 @@ final class RecordFormat {
     for (int i = at + HEADER_BYTES + payload; i < at + bytesFor(payload); i++) {
       bytes[i] = 0;
     }
-    int crc = crc(bytes, at + 8, HEADER_BYTES - 8 + payload);
+    int crc = crc(bytes, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM + payload);
     putInt(bytes, at + 4, crc);
     return crc;
   }
@@ -76,7 +79,8 @@ final class RecordFormat {
 
   /** Whether the record, which must lie within the array, matches its checksum. */
   static boolean isSound(byte[] bytes, int at) {
-    return crc(bytes, at + 8, HEADER_BYTES - 8 + payload(bytes, at)) == checksum(bytes, at);
+    return crc(bytes, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM + payload(bytes, at))
+        == checksum(bytes, at);
   }
 
   static int crc(byte[] bytes, int offset, int length) {

@@ -3,6 +3,7 @@ package io.tapdb.oplog;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 
 /** Reads the records of one segment forward through a buffer. Used by one thread. */
 final class RecordReader {
@@ -13,6 +14,7 @@ final class RecordReader {
   private byte[] window = new byte[0];
   private long windowStart;
   private int windowLength;
+  private boolean skims;
 
   RecordReader(LogFile file) {
     this.file = file;
@@ -31,9 +33,31 @@ final class RecordReader {
     if (payload <= 0 || payload > limit - offset - RecordFormat.HEADER_BYTES) {
       return false;
     }
-    load(offset, RecordFormat.HEADER_BYTES + payload, limit);
     position = offset;
+    if (skims && payload > WINDOW_BYTES) {
+      return isSoundInPieces(offset + RecordFormat.HEADER_BYTES + payload, limit);
+    }
+    load(offset, RecordFormat.HEADER_BYTES + payload, limit);
     return RecordFormat.isSound(window, at(offset));
+  }
+
+  /**
+   * Gives up {@link #payload}, so that the buffer stays small whatever length a damaged record
+   * claims.
+   */
+  void skim() {
+    skims = true;
+  }
+
+  private boolean isSoundInPieces(long end, long limit) throws IOException {
+    CRC32C crc = new CRC32C();
+    for (long from = position + RecordFormat.SUMMED_FROM; from < end; from += WINDOW_BYTES) {
+      int length = (int) Math.min(WINDOW_BYTES, end - from);
+      load(from, length, limit);
+      crc.update(window, at(from), length);
+    }
+    load(position, RecordFormat.HEADER_BYTES, limit);
+    return (int) crc.getValue() == checksum();
   }
 
   private long position;

@@ -34,6 +34,12 @@ final class SegmentWalk {
     this.link = header.link();
   }
 
+  /** A walk that cannot return entries, and needs little memory. */
+  SegmentWalk skimming() {
+    records.skim();
+    return this;
+  }
+
   /** Steps to the next entry that can be read. */
   boolean next() throws IOException {
     long offset = end;

@@ -42,6 +42,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.scrub.WatchedDisk;
 import io.tapdb.replica.session.ClusterClock;
 import io.tapdb.replica.session.ClusterTimePeers;
 import io.tapdb.replica.session.OpenTransactions;
@@ -91,6 +92,7 @@ final class NodeAssembly {
     this.ports =
         world
             .withClock(clock)
+            .withOplogDisk(WatchedDisk.of(world.oplogDisk()))
             .withPeers(new ClusterTimePeers(world.peers(), clusterClock))
             .withLog(
                 new LeveledLog(

@@ -9,6 +9,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.command.ClonePrivileges;
 import io.tapdb.replica.command.CommandTable;
+import io.tapdb.replica.command.admin.ScrubCommand;
 import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.command.forward.ForwardedAggregateCommand;
 import io.tapdb.replica.command.replset.ReplSetHealthCommand;
@@ -42,6 +43,7 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.scrub.Scrubber;
 import io.tapdb.replica.slow.KeysInProfile;
 import io.tapdb.replica.sync.Checkpoints;
 import java.io.IOException;
@@ -73,9 +75,11 @@ public final class ReplicaNode implements AutoCloseable {
   private final Dispatcher dispatcher;
   private final Housekeeping housekeeping;
   private final NodeReadiness readiness;
+  private final Scrubber scrubber;
 
   private ReplicaNode(
-      NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules) {
+      NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules)
+      throws IOException {
     this.ports = ports;
     this.data = context.data();
     this.context = context;
@@ -90,6 +94,8 @@ public final class ReplicaNode implements AutoCloseable {
     this.jobs = new Jobs(context, feeds, ClonePrivileges::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
     commands.add(new ReplSetHealthCommand(context, links.health(), ports.peers()));
+    this.scrubber = new Scrubber(ports, data, context.parameters());
+    commands.add(new ScrubCommand(scrubber));
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
     commands.add(new ForwardedAggregateCommand(context, dispatcher));
@@ -161,6 +167,7 @@ public final class ReplicaNode implements AutoCloseable {
     clusters.start();
     links.links().start();
     housekeeping.sealLater();
+    scrubber.start();
     new RequestedUsers(context, ports.stores().userRequests()).start();
   }
 
@@ -353,6 +360,7 @@ public final class ReplicaNode implements AutoCloseable {
   public void close() throws IOException {
     data.close(stop());
     history.close();
+    scrubber.close();
   }
 
   /**
@@ -364,6 +372,7 @@ public final class ReplicaNode implements AutoCloseable {
     housekeeping.stop();
     context.requestHooks().audit().stopping();
     ttl.stop();
+    scrubber.stop();
     refill.stop();
     links.links().stop();
     sessions.stop();

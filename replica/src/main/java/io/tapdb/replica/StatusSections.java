@@ -53,6 +53,7 @@ final class StatusSections {
     sections.add(new Section("backups", true, backups::status));
     sections.add(new Section("catalogStats", true, new CatalogStatus(node.data())::write));
     sections.add(new Section("connections", true, requests::connections));
+    sections.add(new Section("damage", true, node.data().damage()::status));
     sections.add(new Section("disk", true, into -> disk(node.process().disk(), into)));
     sections.add(new Section(Compatibility.ID, true, hooks.compatibility()::status));
     sections.add(new Section("flowControl", true, into -> hooks.flow().status().write(into)));
@@ -69,6 +70,7 @@ final class StatusSections {
     sections.add(new Section("oplogTruncation", true, store::oplogTruncation));
     sections.add(new Section("querySettings", true, hooks.querySettings()::status));
     sections.add(new Section("queues", true, queues::write));
+    sections.add(new Section("scrub", true, node.data().scrubs()::status));
     sections.add(new Section("security", true, node.process().transport()::status));
     sections.add(new Section("storageEngine", true, store::storageEngine));
     sections.add(new Section("store", true, store::store));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,6 +49,7 @@ class AlertsTest {
         stoppedWrites();
         slowSecondaries();
         stoppedLink();
+        damagedFile();
         oldBackup();
         lostMembers();
         assertThat(alerts.neverFired()).isEmpty();
@@ -123,6 +125,27 @@ class AlertsTest {
     alerts.await("TapDBLinkStopped");
     client.ask("set shop {drop: 'copy'}");
     alerts.awaitEnd(ANY);
+  }
+
+  /** The file comes back, and a member that starts with it has no damage. */
+  private void damagedFile() throws Exception {
+    Pod member = secondaries().getFirst();
+    int ordinal = release.members.indexOf(member);
+    Path format;
+    try (Stream<Path> files = Files.walk(Path.of(volume(ordinal)))) {
+      format = files.filter(file -> file.endsWith("FORMAT")).findFirst().orElseThrow();
+    }
+    run("mv", format.toString(), format + ".aside");
+    client.admin(member, "{scrub: 1}");
+    alerts.await("TapDBDamageFound");
+    run("mv", format + ".aside", format.toString());
+    client.admin(member, "{setParameter: 1, scrubIntervalSecs: 0}");
+    client.admin(
+        member, "{setParameter: 1, clockOffsetMillis: " + Duration.ofDays(8).toMillis() + "}");
+    alerts.await("TapDBScrubOverdue");
+    member.kill();
+    release.recreate(ordinal, Duration.ZERO).await("readinessProbe");
+    alerts.awaitEnd("TapDBDamageFound|TapDBScrubOverdue");
   }
 
   private void oldBackup() throws Exception {

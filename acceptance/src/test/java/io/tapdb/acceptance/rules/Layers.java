@@ -34,7 +34,12 @@ final class Layers {
 
   /** The types of the oplog that engine and election may use. */
   private static final Set<String> SHARED_OPLOG_TYPES =
-      Set.of(ROOT + "oplog.OpTime", ROOT + "oplog.DiskFullException", ROOT + "oplog.io.BulkWriter");
+      Set.of(
+          ROOT + "oplog.OpTime",
+          ROOT + "oplog.DiskFullException",
+          ROOT + "oplog.DiskErrors",
+          ROOT + "oplog.io.BulkWriter",
+          ROOT + "oplog.io.UncachedFile");
 
   private static final Map<String, Set<String>> LIBRARIES =
       Map.of(
@@ -49,7 +54,7 @@ final class Layers {
   static final List<String> REPLICA_PACKAGES =
       List.of(
           ("identity level peer port data parameter session sync slow member concern flow"
-                  + " mirroredread health changestream auth node history link backup command")
+                  + " mirroredread health changestream auth node scrub history link backup command")
               .split(" "));
 
   private Layers() {}

@@ -15,6 +15,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
@@ -77,10 +78,28 @@ public final class Validation {
   /** The damage that {@link #run} finds, each with the collection's name; empty if it is valid. */
   public static List<String> errors(
       CollectionEntry collection, ReadView view, ParseContext parsing) {
-    return run(collection, view, parsing)
-        .get("errors")
-        .doc()
-        .values(each -> collection.namespace() + ": " + each.string());
+    return errorsIn(run(collection, view, parsing));
+  }
+
+  /** The damage in a report, each with the collection's name. */
+  public static List<String> errorsIn(Doc report) {
+    String namespace = report.get("ns").string();
+    return report.get("errors").doc().values(each -> namespace + ": " + each.string());
+  }
+
+  /** The report for a collection that could not be read to its end, and so has no counts. */
+  public static Doc ofUnreadable(CollectionEntry collection, DamagedDataException cause) {
+    return new DocWriter()
+        .put("ns", collection.namespace().toString())
+        .put("uuid", collection.uuidValue())
+        .put("valid", false)
+        .put("repaired", false)
+        .putTexts("warnings", List.of())
+        .putDocs("extraIndexEntries", List.of())
+        .putDocs("missingIndexEntries", List.of())
+        .putDocs("corruptRecords", List.of())
+        .putTexts("errors", List.of(cause.getMessage()))
+        .build();
   }
 
   /**

@@ -15,4 +15,9 @@ public class DamagedDataException extends IllegalStateException {
   protected DamagedDataException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** The name of the file that could not be read; empty if that is unknown. */
+  public String file() {
+    return "";
+  }
 }

@@ -43,14 +43,23 @@ public final class FileChecksums {
     } else if (name.startsWith("MANIFEST-") && length == 0) {
       throw cut(name);
     } else if (name.startsWith("MANIFEST-") || name.endsWith(".log")) {
-      verifyLog(name, in, length);
+      verifyLog(name, in, length, false);
     } else if (name.equals("CURRENT")
         && !new String(in.readNBytes(64), StandardCharsets.ISO_8859_1).matches("MANIFEST-\\d+\n")) {
       throw new DamagedFileException(name, "it does not name a manifest");
     }
   }
 
-  /** The same for a file on the heap, with the outcome that the ports of copies report. */
+  /** Verifies a log whose last record may be incomplete, because it is being written. */
+  public static void verifyUnfinishedLog(String name, InputStream in, long length)
+      throws IOException {
+    verifyLog(name, in, length, true);
+  }
+
+  /**
+   * The same as {@link #verify} for a file on the heap, with the outcome that the ports of copies
+   * report.
+   */
   public static CompletableFuture<Void> verified(String name, byte[] content) {
     try {
       verify(name, new ByteArrayInputStream(content), content.length);
@@ -72,7 +81,8 @@ public final class FileChecksums {
   }
 
   /** A record that does not fit into its block is split into parts, each with a header. */
-  private static void verifyLog(String name, InputStream in, long length) throws IOException {
+  private static void verifyLog(String name, InputStream in, long length, boolean unfinished)
+      throws IOException {
     byte[] block = new byte[BLOCK_BYTES];
     int type = 0;
     for (long begin = 0; begin < length; begin += BLOCK_BYTES) {
@@ -80,6 +90,11 @@ public final class FileChecksums {
       int at = 0;
       while (at < records.limit() && at + HEADER_BYTES <= BLOCK_BYTES) {
         int end = at + HEADER_BYTES + lengthAt(block, at);
+        boolean isCut =
+            at + HEADER_BYTES > records.limit() || (end > records.limit() && end <= BLOCK_BYTES);
+        if (unfinished && isCut) {
+          return;
+        }
         if (end > records.limit() || records.getInt(at) != masked(block, at + TYPE_AT, end)) {
           throw new DamagedFileException(
               name, "the record at byte " + (begin + at) + " is cut or has a wrong checksum");
@@ -88,7 +103,7 @@ public final class FileChecksums {
         at = end;
       }
     }
-    if (type == FIRST_PART || type == MIDDLE_PART) {
+    if (!unfinished && (type == FIRST_PART || type == MIDDLE_PART)) {
       throw cut(name);
     }
   }

@@ -111,6 +111,11 @@ public interface StableStore extends AutoCloseable {
     // a store in memory has no files
   }
 
+  /** The files that it needs now. */
+  default List<StoreFile> files() throws IOException {
+    return List.of();
+  }
+
   /** The checkpoints that an earlier process had left open. */
   default List<Checkpoint> leftoverCheckpoints() throws IOException {
     return List.of();

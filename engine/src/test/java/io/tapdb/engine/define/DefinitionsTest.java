@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.define;
 
+
 import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -265,7 +266,12 @@ class DefinitionsTest {
     engine.dropIndex("b_1");
     assertThat(engine.engine().listings().expiring()).isEmpty();
     assertThat(
-            engine.engine().listings().validate(OTHER, Operation.UNSTOPPABLE).get("valid").bool())
+            engine
+                .engine()
+                .listings()
+                .validate(OTHER, Operation.UNSTOPPABLE, (of, met) -> {})
+                .get("valid")
+                .bool())
         .isTrue();
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -126,6 +127,20 @@ public final class FileDisk implements LogDisk {
         FileChannel.open(
             directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
     return new FileOfDisk(directory, channel, channel.size(), syncs);
+  }
+
+  @Override
+  public LogFile openUncached(String name) throws IOException {
+    return UncachedFile.open(directory.resolve(name));
+  }
+
+  @Override
+  public byte[] readUncached(String name) throws IOException {
+    try {
+      return UncachedFile.readAll(directory.resolve(name));
+    } catch (NoSuchFileException missing) {
+      return null;
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.oplog.OpTime;
 import java.util.Locale;
 
 /**
@@ -11,8 +12,24 @@ import java.util.Locale;
  * @param file its name without a directory; empty if that is unknown
  * @param reason what is wrong with it
  * @param atMillis when it was noticed, by the wall clock
+ * @param entries the entries that damage of the oplog concerns; all of them if that is unknown
  */
-public record Damage(Kind kind, String file, Notice noticedBy, String reason, long atMillis) {
+public record Damage(
+    Kind kind, String file, Notice noticedBy, String reason, long atMillis, Entries entries) {
+  /** Damage that is not known to be confined to some entries. */
+  public Damage(Kind kind, String file, Notice noticedBy, String reason, long atMillis) {
+    this(kind, file, noticedBy, reason, atMillis, Entries.ALL);
+  }
+
+  /**
+   * The entries of the oplog between two optimes, without these.
+   *
+   * @param before {@link OpTime#NULL} for all up to the end of the log
+   */
+  public record Entries(OpTime after, OpTime before) {
+    public static final Entries ALL = new Entries(OpTime.NULL, OpTime.NULL);
+  }
+
   /** What the file belongs to. */
   public enum Kind {
     STORE("store"),
@@ -24,6 +41,11 @@ public record Damage(Kind kind, String file, Notice noticedBy, String reason, lo
 
     Kind(String shown) {
       this.shown = shown;
+    }
+
+    /** Its name in the log and in replies. */
+    public String shown() {
+      return shown;
     }
   }
 
@@ -39,11 +61,19 @@ public record Damage(Kind kind, String file, Notice noticedBy, String reason, lo
 
   /** Its fields in the log and in replies. */
   public DocWriter describe() {
-    return new DocWriter()
-        .put("kind", kind.shown)
-        .put("file", file)
-        .put("noticedBy", noticedBy.name().toLowerCase(Locale.ROOT))
-        .put("reason", reason)
-        .put("at", Value.date(atMillis));
+    DocWriter fields =
+        new DocWriter()
+            .put("kind", kind.shown)
+            .put("file", file)
+            .put("noticedBy", noticedBy.name().toLowerCase(Locale.ROOT))
+            .put("reason", reason)
+            .put("at", Value.date(atMillis));
+    if (!entries.after().equals(OpTime.NULL)) {
+      fields.put("entriesAfter", Value.timestamp(entries.after().timestamp()));
+    }
+    if (!entries.before().equals(OpTime.NULL)) {
+      fields.put("entriesBefore", Value.timestamp(entries.before().timestamp()));
+    }
+    return fields;
   }
 }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.data;
 
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
 import java.util.ArrayList;
@@ -27,12 +31,16 @@ public final class DamageRecord {
 
   /** Records a damaged file, logs it and tells the listeners, unless it is known already. */
   public void found(Damage.Kind kind, String file, Damage.Notice noticedBy, String reason) {
-    Damage damage = new Damage(kind, file, noticedBy, reason, clock.millis());
+    found(new Damage(kind, file, noticedBy, reason, clock.millis()));
+  }
+
+  /** The same for damage that has been described. */
+  public void found(Damage damage) {
     List<Consumer<Damage>> told;
     synchronized (this) {
       List<String> files =
-          known.stream().filter(each -> each.kind() == kind).map(Damage::file).toList();
-      if (files.contains(file) || files.size() >= MAX_FILES_OF_A_KIND) {
+          known.stream().filter(each -> each.kind() == damage.kind()).map(Damage::file).toList();
+      if (files.contains(damage.file()) || files.size() >= MAX_FILES_OF_A_KIND) {
         return;
       }
       known.add(damage);
@@ -40,6 +48,20 @@ public final class DamageRecord {
     }
     log.error(NodeLog.Component.STORAGE, LOG_FOUND, "Found a damaged file", damage.describe());
     told.forEach(listener -> listener.accept(damage));
+  }
+
+  /** Records the file that a validation could not read, if the store has named one. */
+  public void foundByValidation(Namespace namespace, DamagedDataException unreadable) {
+    Damage.Kind kind = namespace.isLocal() ? Damage.Kind.LOCAL_STORE : Damage.Kind.STORE;
+    if (!unreadable.file().isEmpty()) {
+      found(kind, unreadable.file(), Damage.Notice.VALIDATE, unreadable.getMessage());
+    }
+  }
+
+  /** Writes the section {@code damage} of {@code serverStatus}. */
+  public void status(DocWriter into) {
+    List<Doc> files = all().stream().map(each -> each.describe().build()).toList();
+    into.put("count", files.size()).putDocs("files", files);
   }
 
   /** What is known, the oldest first. */

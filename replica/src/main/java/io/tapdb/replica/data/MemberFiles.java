@@ -7,8 +7,10 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
@@ -36,6 +38,19 @@ public final class MemberFiles {
 
   /** Released data directories have a file of this name. */
   private static final String DIRECTORY_ID = "FOLDER_ID";
+
+  /** The small files that a node depends on, the oplog's own too. All have the same checksum. */
+  public static final List<String> NAMES =
+      List.of(
+          VOTE,
+          CONFIG,
+          ROLLBACK_ID,
+          SYNC,
+          DELAY,
+          PLACE,
+          READ_ONLY,
+          DIRECTORY_ID,
+          Oplog.GENERATION_FILE);
 
   private static final int CHECKSUM_BYTES = 4;
 
@@ -159,6 +174,11 @@ public final class MemberFiles {
     write(READ_ONLY, new DocWriter().put("backup", name).build());
   }
 
+  /** Whether the random number that identifies these data has been drawn. */
+  public boolean hasDirectoryId() throws IOException {
+    return read(DIRECTORY_ID) != null;
+  }
+
   /** A random number that identifies these data; drawn and stored when it is first needed. */
   long directoryId(RandomGenerator random) throws IOException {
     Doc stored = read(DIRECTORY_ID);
@@ -178,7 +198,7 @@ public final class MemberFiles {
     if (bytes == null) {
       return null;
     }
-    if (bytes.length < CHECKSUM_BYTES || ByteBuffer.wrap(bytes).getInt() != checksum(bytes)) {
+    if (!isSound(bytes)) {
       throw new MemberFileDamagedException(name);
     }
     return new Doc(bytes, CHECKSUM_BYTES, bytes.length - CHECKSUM_BYTES);
@@ -191,6 +211,11 @@ public final class MemberFiles {
     ByteBuffer.wrap(bytes).putInt(checksum(bytes));
     disk.replace(name, bytes);
     settled = true;
+  }
+
+  /** Whether the content of a small file matches its checksum. */
+  public static boolean isSound(byte[] bytes) {
+    return bytes.length >= CHECKSUM_BYTES && ByteBuffer.wrap(bytes).getInt() == checksum(bytes);
   }
 
   private static int checksum(byte[] bytes) {

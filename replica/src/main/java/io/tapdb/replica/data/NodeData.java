@@ -50,6 +50,7 @@ public final class NodeData {
   private final UseCount uses = new UseCount();
   private final MemberFiles files;
   private final DirectoryId directoryId;
+  private final ScrubRecord scrubs;
   private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
@@ -83,6 +84,7 @@ public final class NodeData {
     this.files = files;
     this.damage = new DamageRecord(ports.log(), ports.clock());
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
+    this.scrubs = new ScrubRecord(ports);
     long heap = settings.heapBytes();
     this.engineSettings =
         EngineSettings.ofHeap(
@@ -264,6 +266,11 @@ public final class NodeData {
   /** The size of the heap. */
   public long heapBytes() {
     return settings.heapBytes();
+  }
+
+  /** How far the search for damage has come. */
+  public ScrubRecord scrubs() {
+    return scrubs;
   }
 
   public DirectoryId directoryId() {

@@ -2,12 +2,16 @@
 package io.tapdb.replica.level;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * The feature level that a data directory requires, stored in the directory so that an older
  * version refuses it instead of misreading it.
  */
 public interface DirectoryMark {
+  /** The name of its file. */
+  String FILE = "FORMAT";
+
   /** For stores that no other version will ever open. */
   DirectoryMark NONE =
       new DirectoryMark() {
@@ -40,6 +44,11 @@ public interface DirectoryMark {
 
   /** The level that log and data require; lower if only the configuration requires more. */
   int data();
+
+  /** What is wrong with its file, if that no longer says what was set. */
+  default Optional<String> damage() throws IOException {
+    return Optional.empty();
+  }
 
   /** Sets both levels; durable when this returns. */
   void set(int level, int data) throws IOException;

@@ -49,6 +49,13 @@ public final class Parameters {
           Parameter.number(
               "internalQueryMaxBlockingSortMemoryUsageBytes", 100L << 20, 0, Long.MAX_VALUE));
   public final Parameter<Long> syncDelaySecs = add(Parameter.number("syncdelay", 60, 1, 9000));
+
+  /** From the beginning of one search for damage to that of the next; 0 for none. */
+  public final Parameter<Long> scrubIntervalSecs =
+      add(Parameter.number("scrubIntervalSecs", 86_400, 0, Integer.MAX_VALUE));
+
+  public final Parameter<Long> scrubMegabytesPerSec =
+      add(Parameter.number("scrubMBPerSec", 16, 1, 100_000));
   public final Parameter<Boolean> createRollbackDataFiles =
       add(Parameter.flag("createRollbackDataFiles", true, true));
   public final Parameter<Long> rollbackTimeLimitSecs =

@@ -50,6 +50,13 @@ public record NodePorts(
         onFault);
   }
 
+  /** A copy with another disk for the oplog. */
+  public NodePorts withOplogDisk(LogDisk other) {
+    return new NodePorts(
+        other, stores, spills, clock, random, workers, threads, peers, otherSets, log, process,
+        onFault);
+  }
+
   /** A copy with other peers. */
   public NodePorts withPeers(Peers other) {
     return new NodePorts(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.config;
 
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.io.FileDisk;
 import io.tapdb.replica.level.DirectoryMark;
@@ -10,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The file {@code FORMAT} of a data directory: the format version, and the storage engine that
@@ -23,7 +26,6 @@ import java.util.Map;
  * file {@code ROOM} reserves the space.
  */
 final class DirectoryFormat implements DirectoryMark {
-  static final String FILE = "FORMAT";
   private static final String FORMAT_KEY = "format";
   private static final String ENGINE_KEY = "engine";
   private static final String DATA_KEY = "data";
@@ -88,21 +90,29 @@ final class DirectoryFormat implements DirectoryMark {
 
   /** What the file says, without changing anything. */
   static StoredFormat look(Path directory) throws IOException {
-    Map<String, String> found = read(directory.resolve(FILE));
+    return describe(read(directory.resolve(FILE)));
+  }
+
+  private static StoredFormat describe(Map<String, String> found) {
     String format = found.get(FORMAT_KEY);
     int level = level(format);
     int data = level(found.getOrDefault(DATA_KEY, format));
     return new StoredFormat(format, found.get(ENGINE_KEY), level, data < 0 ? level : data);
   }
 
-  private static Map<String, String> read(Path file) throws IOException {
+  private static Map<String, String> parse(List<String> lines) {
     Map<String, String> found = new LinkedHashMap<>();
-    for (String line : Files.readAllLines(file)) {
+    for (String line : lines) {
       int colon = line.indexOf(':');
       if (colon > 0) {
         found.put(line.substring(0, colon).strip(), line.substring(colon + 1).strip());
       }
     }
+    return found;
+  }
+
+  private static Map<String, String> read(Path file) throws IOException {
+    Map<String, String> found = parse(Files.readAllLines(file));
     if (!found.containsKey(FORMAT_KEY) || !found.containsKey(ENGINE_KEY)) {
       throw new IOException(
           "the file "
@@ -140,7 +150,36 @@ final class DirectoryFormat implements DirectoryMark {
   }
 
   @Override
-  public void set(int newLevel, int newData) throws IOException {
+  public synchronized Optional<String> damage() throws IOException {
+    byte[] bytes;
+    try {
+      bytes = disk.readUncached(FILE);
+    } catch (IOException failed) {
+      if (!DiskErrors.isOfMedium(failed)) {
+        throw failed;
+      }
+      return Optional.of(failed.getMessage());
+    }
+    if (bytes == null) {
+      return Optional.of("it is missing");
+    }
+    return isIntact(new String(bytes, StandardCharsets.UTF_8))
+        ? Optional.empty()
+        : Optional.of("it does not hold what was last written");
+  }
+
+  /** The file has no checksum, and other versions word its remarks differently. */
+  private boolean isIntact(String text) {
+    Map<String, String> found = parse(text.lines().toList());
+    if (!found.containsKey(FORMAT_KEY) || !StandardCharsets.US_ASCII.newEncoder().canEncode(text)) {
+      return false;
+    }
+    StoredFormat stored = describe(found);
+    return engine.equals(stored.engine()) && stored.level() == level && stored.dataLevel() == data;
+  }
+
+  @Override
+  public synchronized void set(int newLevel, int newData) throws IOException {
     String content =
         FORMAT_KEY + ": " + format(newLevel) + "\n" + ENGINE_KEY + ": " + engine + "\n";
     if (newData != newLevel) {

@@ -24,6 +24,7 @@ final class MetricDefinitions {
     stores(all);
     memory(all);
     writeStops(all);
+    damage(all);
     all.add(
         MetricDefinition.gauge(
             "tapdb.backup.age.seconds",
@@ -35,6 +36,26 @@ final class MetricDefinitions {
             "accessControl.exposed",
             "1 if other machines can use this node without a login"));
     return all;
+  }
+
+  private static void damage(List<MetricDefinition> into) {
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.damaged.files", "damage.count", "files that this node knows to be damaged"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.scrub.age.seconds",
+            "scrub.ageSeconds",
+            "time since the last search for damage ended, or since the first one began"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.scrub.damaged.files", "scrub.last.damagedFiles", "damaged files that it found"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.scrub.running", "scrub.running", "1 while a search for damage is unfinished"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.scrub.read.bytes", "scrub.bytesRead", "bytes read in search of damage"));
   }
 
   private static void writeStops(List<MetricDefinition> into) {

@@ -10,6 +10,7 @@ import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.time.Timeline;
 import io.tapdb.sim.time.Trace;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -37,11 +38,13 @@ public record MemberWorld(
   /** The heap size that is reported to a simulated node. */
   private static final long HEAP = 64L << 20;
 
-  /** Settings of a node. */
+  /** Settings of a node; it looks for damage only if the parameters say how often. */
   public static NodeSettings settings(
       String setName, OplogSettings oplog, Map<String, String> parameters) {
+    Map<String, String> all = new LinkedHashMap<>(parameters);
+    all.putIfAbsent("scrubIntervalSecs", "0");
     return new NodeSettings(
-        setName, HEAP, oplog, 0, false, Limits.ofHeap(HEAP), parameters, AccessSettings.OFF);
+        setName, HEAP, oplog, 0, false, Limits.ofHeap(HEAP), all, AccessSettings.OFF);
   }
 
   void logged(SimMember member, NodeLog.Event event) {

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.engine.StoredData;
 import io.tapdb.oplog.LogReport;
+import io.tapdb.replica.data.ScrubRecord;
 import io.tapdb.replica.data.SyncMarker;
 import io.tapdb.server.config.StoredFormat;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Map;
  * @param stored content of the stable store, or null if it cannot be read or the memory engine was
  *     used
  * @param diskUse size in bytes of each existing part of the directory
+ * @param scrubs what the node has noted of its searches for damage
+ * @param storesRead whether all table files of the stores were verified
  * @param problems damage outside of the oplog's segments
  */
 record DirectoryFacts(
@@ -27,6 +30,8 @@ record DirectoryFacts(
     StoredData stored,
     LogReport log,
     Map<String, Long> diskUse,
+    ScrubRecord.Passes scrubs,
+    boolean storesRead,
     List<Problem> problems) {
 
   /**

@@ -5,12 +5,17 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.engine.StoredData;
+import io.tapdb.engine.store.DamagedFileException;
+import io.tapdb.engine.store.StoreFile;
 import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.oplog.LogInspection;
 import io.tapdb.oplog.LogReport;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.io.ReadOnlyDisk;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.MemberFiles;
+import io.tapdb.replica.data.ScrubPass;
+import io.tapdb.replica.data.ScrubRecord;
 import io.tapdb.replica.data.SyncMarker;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
@@ -25,11 +30,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the data directory of a stopped node. All files are opened read-only. */
 final class DirectoryReader implements AutoCloseable {
+  /** How much of the table files is verified unless all are requested. */
+  private static final long MAX_TABLE_BYTES = 512L << 20;
+
   private static final List<String> PARTS =
       List.of(
           "oplog",
@@ -54,11 +63,15 @@ final class DirectoryReader implements AutoCloseable {
   private final boolean verify;
   private final ReadOnlyDisk oplogDisk;
   private final List<Problem> problems = new ArrayList<>();
+  private final ScrubRecord.Passes scrubs;
+  private long tableBytes;
+  private boolean storesRead = true;
 
   private DirectoryReader(Path directory, boolean verify) {
     this.directory = directory;
     this.verify = verify;
     this.oplogDisk = new ReadOnlyDisk(directory.resolve("oplog"));
+    this.scrubs = ScrubRecord.Passes.storedOn(oplogDisk);
   }
 
   /**
@@ -87,7 +100,9 @@ final class DirectoryReader implements AutoCloseable {
     StoredFormat format = format();
     MemberFacts member = member();
     StoredData stored = stored(format);
-    LogReport log = LogInspection.open(oplogDisk, upTo(stored), verify).report();
+    boolean all =
+        verify || scrubs.suspects().stream().anyMatch(each -> each.kind() == Damage.Kind.OPLOG);
+    LogReport log = LogInspection.open(oplogDisk, upTo(stored), all).report();
     boolean keeps = format == null || !ServerOptions.MEMORY.equals(format.engine());
     if (keeps && member.sync() == null && stored != null && log.refusal() == null) {
       String misfit = OplogGap.between(stored.upTo(), log);
@@ -96,7 +111,7 @@ final class DirectoryReader implements AutoCloseable {
       }
     }
     return new DirectoryFacts(
-        directory.toString(), format, member, stored, log, diskUse(), problems);
+        directory.toString(), format, member, stored, log, diskUse(), scrubs, storesRead, problems);
   }
 
   /** The oplog, to read entries from. */
@@ -146,31 +161,56 @@ final class DirectoryReader implements AutoCloseable {
     VoteRecord vote = noting("oplog/VOTE", files::vote, VoteRecord.NONE);
     SyncMarker sync = noting("oplog/SYNC", files::sync, null);
     int rollbacks = noting("oplog/ROLLBACK_ID", files::rollbackId, 1) - 1;
+    noting("oplog/DELAY", files::delaySecs, 0L);
+    noting("oplog/READ_ONLY", files::readOnlyBackup, "");
+    noting("oplog/FOLDER_ID", files::hasDirectoryId, false);
     return new MemberFacts(config, place, vote, sync, rollbacks);
   }
 
   private StoredData stored(StoredFormat format) {
     // its content is not shown, but a node does not start if it is unreadable
-    noting("local", () -> check("local"), null);
+    noting("local", () -> check("local", Damage.Kind.LOCAL_STORE), null);
     if (format != null && ServerOptions.MEMORY.equals(format.engine())) {
       return null;
     }
     return noting(
         "base",
         () -> {
-          check("base");
+          check("base", Damage.Kind.STORE);
           return StoredData.read(RocksStableStore.openReadOnly(directory.resolve("base")));
         },
         null);
   }
 
   /** Opens a store, and reads all of it if {@code verify} is set. */
-  private OpTime check(String part) throws IOException {
+  private OpTime check(String part, Damage.Kind kind) throws IOException {
     try (RocksStableStore base = RocksStableStore.openReadOnly(directory.resolve(part))) {
-      if (verify) {
-        base.verify();
-      }
+      checkTables(base, part, kind);
       return base.flushed();
+    }
+  }
+
+  /** Unless all are requested: those that the node has found damaged, and some others. */
+  private void checkTables(RocksStableStore store, String part, Damage.Kind kind)
+      throws IOException {
+    Set<ScrubPass.FileName> suspects = scrubs.suspects();
+    for (StoreFile file : store.files()) {
+      // the other files were read when the store was opened, and a crash may have torn their ends
+      if (!file.name().endsWith(".sst")) {
+        continue;
+      }
+      if (!verify
+          && tableBytes + file.bytes() > MAX_TABLE_BYTES
+          && !suspects.contains(new ScrubPass.FileName(kind, file.name()))) {
+        storesRead = false;
+        continue;
+      }
+      tableBytes += file.bytes();
+      try {
+        file.verify();
+      } catch (DamagedFileException damaged) {
+        problems.add(new Problem(part + "/" + file.name(), damaged.reason()));
+      }
     }
   }
 

@@ -59,8 +59,8 @@ public final class InspectCommand implements Callable<Integer> {
   @Option(
       names = "--verify",
       description =
-          "reads all of the oplog and of the stable store; without it only the newest 512 MB of the"
-              + " oplog are read, and of the stable store what the overview needs")
+          "reads all of the oplog and of the stable store; without it only 512 MB of each are read,"
+              + " and the files that the node has found damaged")
   private boolean verify;
 
   @Option(names = "--config", description = "prints the configuration of the replica set as JSON")

@@ -35,6 +35,7 @@ final class JsonReport {
     store();
     oplog();
     damage();
+    facts.scrubs().write(out.open("scrub")).close();
     out.open("diskUse");
     facts.diskUse().forEach(out::put);
     return out.close().build();

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.StoredData;
 import io.tapdb.oplog.LogReport;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.data.ScrubPass;
 import io.tapdb.replica.data.SyncMarker;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.server.config.ServerOptions;
@@ -41,6 +42,7 @@ final class TextReport {
     member();
     row("stable store", stableStore());
     oplog();
+    lastScrub();
     row(
         "disk use",
         facts.diskUse().entrySet().stream()
@@ -58,12 +60,27 @@ final class TextReport {
 
   private String state() {
     if (!facts.isDamaged()) {
-      boolean all = facts.log().segments().stream().allMatch(LogReport.SegmentFacts::wasRead);
+      boolean all =
+          facts.storesRead()
+              && facts.log().segments().stream().allMatch(LogReport.SegmentFacts::wasRead);
       return all ? "whole" : "whole as far as was read; --verify reads everything";
     }
     return facts.log().refusal() == null
         ? "DAMAGED, see below"
         : "DAMAGED, see below; a node does not start on this folder";
+  }
+
+  private void lastScrub() {
+    ScrubPass last = facts.scrubs().last();
+    if (last != null) {
+      String found =
+          last.damaged().stream().map(ScrubPass.FileName::name).collect(Collectors.joining(", "));
+      row(
+          "last scrub",
+          "ended "
+              + Instant.ofEpochSecond(last.endedMillis() / 1000)
+              + (found.isEmpty() ? ", and found no damage" : ", and found damage in " + found));
+    }
   }
 
   private String stableStore() {

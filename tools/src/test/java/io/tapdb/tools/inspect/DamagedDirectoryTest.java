@@ -13,6 +13,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,7 +78,7 @@ class DamagedDirectoryTest {
 
   private static void delete(Path path) throws IOException {
     try (Stream<Path> files = Files.walk(path)) {
-      for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
     }
@@ -116,6 +117,23 @@ class DamagedDirectoryTest {
     assertThat(orders.out()).hasLineCount(DOCUMENTS / 5).contains("{\"$numberInt\": \"495\"}");
     assertThat(Inspected.run(stopped, "--documents", "shop.none").err()).contains("no collection");
     assertThat(Inspected.run(stopped, "--documents", "shop").exitCode()).isEqualTo(2);
+    aDamagedTableIsFoundWithoutAnOption(stopped);
+  }
+
+  private static void aDamagedTableIsFoundWithoutAnOption(Path stopped) throws IOException {
+    assertThat(Inspected.run(stopped).exitCode()).isZero();
+    Path table;
+    try (Stream<Path> files = Files.list(stopped.resolve("base"))) {
+      table =
+          files
+              .filter(file -> file.toString().endsWith(".sst"))
+              .max(Comparator.comparingLong(file -> file.toFile().length()))
+              .orElseThrow();
+    }
+    String name = flip(stopped, "base/" + table.getFileName(), Files.size(table) / 2);
+    Inspected inspected = Inspected.run(stopped);
+    assertThat(inspected.exitCode()).isEqualTo(3);
+    assertThat(inspected.out()).contains(name + ": ");
   }
 
   @Test

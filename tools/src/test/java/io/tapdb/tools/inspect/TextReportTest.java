@@ -10,6 +10,7 @@ import io.tapdb.oplog.LogReport;
 import io.tapdb.oplog.LogReport.Damage;
 import io.tapdb.oplog.LogReport.SegmentFacts;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.data.ScrubRecord;
 import io.tapdb.replica.data.SyncMarker;
 import io.tapdb.server.config.StoredFormat;
 import io.tapdb.tools.inspect.DirectoryFacts.MemberFacts;
@@ -41,6 +42,8 @@ class TextReportTest {
         new StoredData(FIRST, List.of(), List.of()),
         new LogReport(files, damage, LAST, null, true, damage.isEmpty() ? null : "refused"),
         Map.of("oplog", 3L << 30),
+        new ScrubRecord.Passes(null, null),
+        true,
         List.of());
   }
 

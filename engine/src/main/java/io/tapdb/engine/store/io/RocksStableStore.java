@@ -7,6 +7,7 @@ import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.engine.store.StoreFile;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -143,19 +144,6 @@ public final class RocksStableStore implements StableStore {
     } catch (RocksDBException failure) {
       settings.close();
       throw RocksKeys.toIoException(failure);
-    }
-  }
-
-  /**
-   * Reads every file and compares it with its checksums.
-   *
-   * @throws IOException when one is damaged; the message names it
-   */
-  public void verify() throws IOException {
-    try {
-      db.verifyChecksum();
-    } catch (RocksDBException damaged) {
-      throw RocksKeys.toIoException(damaged);
     }
   }
 
@@ -393,6 +381,11 @@ public final class RocksStableStore implements StableStore {
   @Override
   public List<Checkpoint> leftoverCheckpoints() throws IOException {
     return new LinkedCheckpoints(directory).leftovers();
+  }
+
+  @Override
+  public List<StoreFile> files() throws IOException {
+    return ListedFile.all(db, directory);
   }
 
   /** Whether a checkpoint can be made of hard links. */

@@ -3,6 +3,8 @@ package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -11,9 +13,16 @@ import org.rocksdb.RocksDBException;
  */
 final class StoreDamagedException extends DamagedDataException {
   private static final long serialVersionUID = 1L;
+  private static final Pattern TABLE_FILE = Pattern.compile("\\d+\\.sst");
 
   StoreDamagedException(RocksDBException cause) {
     super("the store on disk cannot be read (" + cause.getMessage() + "); " + advice(cause), cause);
+  }
+
+  @Override
+  public String file() {
+    Matcher named = TABLE_FILE.matcher(String.valueOf(getCause().getMessage()));
+    return named.find() ? named.group() : "";
   }
 
   private static String advice(RocksDBException cause) {

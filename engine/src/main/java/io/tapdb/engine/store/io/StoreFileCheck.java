@@ -3,6 +3,7 @@ package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.FileChecksums;
+import io.tapdb.oplog.DiskErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -163,9 +164,7 @@ public final class StoreFileCheck {
     return status == null || status.getCode() != Status.Code.IOError || isOfMedium(failure);
   }
 
-  /** Of the errors of the operating system, only this one says something about the file. */
   private static boolean isOfMedium(Exception failure) {
-    return !(failure instanceof DamagedFileException)
-        && String.valueOf(failure.getMessage()).contains("Input/output error");
+    return !(failure instanceof DamagedFileException) && DiskErrors.isOfMedium(failure);
   }
 }

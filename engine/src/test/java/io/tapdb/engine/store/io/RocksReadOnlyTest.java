@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.engine.store.StableSnapshot;
+import io.tapdb.engine.store.StoreFile;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -48,13 +49,19 @@ class RocksReadOnlyTest {
     }
   }
 
+  private static void verify(RocksStableStore store) throws IOException {
+    for (StoreFile file : store.files()) {
+      file.verify();
+    }
+  }
+
   @Test
   void itIsReadAndNotChanged() throws IOException {
     Path base = written();
     Map<String, Long> before = files(base);
     try (RocksStableStore open = RocksStableStore.openReadOnly(base);
         StableSnapshot snapshot = open.snapshot()) {
-      open.verify();
+      verify(open);
       assertThat(open.flushed()).isEqualTo(OpTime.of(7, 1, 1));
       assertThat(snapshot.get(TABLE, KEY)).hasSize(5000);
       assertThatThrownBy(() -> open.dropTables(List.of(TABLE))).isInstanceOf(IOException.class);
@@ -82,7 +89,9 @@ class RocksReadOnlyTest {
       }
     }
     try (RocksStableStore open = RocksStableStore.openReadOnly(base)) {
-      assertThatThrownBy(open::verify).isInstanceOf(IOException.class).hasMessageContaining(".sst");
+      assertThatThrownBy(() -> verify(open))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining(".sst");
     }
   }
 }

@@ -37,7 +37,10 @@ public final class ValidateAllCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     var unused = Arguments.strict(invocation.command(), FIELDS);
-    List<String> errors = data.engine().listings().validateAll(invocation.operation());
+    List<String> errors =
+        data.engine()
+            .listings()
+            .validateAll(invocation.operation(), data.damage()::foundByValidation);
     DocWriter reply = new DocWriter().put("valid", errors.isEmpty()).openArray("errors");
     errors.stream().limit(MAX_ERRORS).forEach(reply::add);
     invocation.reply(reply.close());

@@ -50,7 +50,10 @@ public final class ValidateCommand extends Command {
           ErrorCode.INVALID_OPTIONS,
           "the option 'metadata' of validate goes with none of " + DEPTHS);
     }
-    Doc report = data.engine().listings().validate(namespace, invocation.operation());
+    Doc report =
+        data.engine()
+            .listings()
+            .validate(namespace, invocation.operation(), data.damage()::foundByValidation);
     if (report == null) {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND,

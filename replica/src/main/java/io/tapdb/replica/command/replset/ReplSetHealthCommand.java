@@ -64,13 +64,18 @@ public final class ReplSetHealthCommand extends SetCommand {
         ofLinks -> {
           SetView view = member().view();
           HealthReport own = examine(view, ofLinks);
-          Consumer<HealthReport> done = report -> invocation.reply(report.reply(view));
+          Consumer<HealthReport> done = report -> invocation.reply(withScrub(report.reply(view)));
           if (asks && view.state() != MemberState.PRIMARY && view.primary().isPresent()) {
             askPrimary(view, own, done);
           } else {
             done.accept(own);
           }
         });
+  }
+
+  private DocWriter withScrub(DocWriter reply) {
+    node.data().scrubs().status(reply.open("scrub"));
+    return reply.close();
   }
 
   private void askPrimary(SetView view, HealthReport own, Consumer<HealthReport> done) {
