@@ -82,6 +82,9 @@ public interface Operation {
   /** Reports a blocking sort, which has read all its rows before it returns the first. */
   default void sorted() {}
 
+  /** Adds to the keys and documents that were examined to choose plans, or by plans given up. */
+  default void tried(long work) {}
+
   /**
    * Where loops count their work. An operation that serves a client always returns the same one, so
    * that many small pieces of work add up.

@@ -155,7 +155,10 @@ public final class Reads {
     ResolvedView view = ResolvedView.of(catalog, request.namespace(), operation);
     if (view != null) {
       return ViewResults.distinct(
-          run(view.find(request), operation), path, view.collation(), operation);
+          run(view.find(ViewResults.forDistinct(request, path)), operation),
+          path,
+          view.collation(),
+          operation);
     }
 
     DataSet set = sets.apply(request.namespace());

@@ -124,4 +124,9 @@ public final class ShortOperation implements Operation {
   public void sorted() {
     operation.sorted();
   }
+
+  @Override
+  public void tried(long work) {
+    operation.tried(work);
+  }
 }

@@ -3,7 +3,9 @@ package io.tapdb.document.aggregate;
 
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.NormalForm;
 import java.util.List;
 
 /** Moves conditions before a stage that keeps their fields, or only gives them other names. */
@@ -16,12 +18,25 @@ final class MatchFirst implements RewriteRule {
     if (first instanceof Sort sort) {
       return sort.limit() == 0 ? List.of(new Match(match.filter()), sort) : null;
     }
+    if (onlyChangesRows(first) && NormalForm.of(match.filter(), meter) == Always.FALSE) {
+      return List.of(match, first);
+    }
     MatchParts parts =
         MatchParts.of(
             match,
             part -> keepsAll(first, Filters.dependencies(part)) ? part : first.before(part, meter),
             meter);
     return parts == null ? null : parts.after(new Match(parts.moved()), first);
+  }
+
+  /**
+   * Whether a stage returns nothing without input, so that a filter of all rows can go before it.
+   */
+  private static boolean onlyChangesRows(Stage stage) {
+    return stage instanceof Lookup
+        || stage instanceof UnwoundLookup
+        || stage instanceof Unwind
+        || stage instanceof ProjectionStage;
   }
 
   static boolean keepsAll(Stage stage, Dependencies needed) {

@@ -5,6 +5,8 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.MovedFilters;
+import io.tapdb.document.filter.NormalForm;
+import io.tapdb.document.filter.Or;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +61,11 @@ record MatchParts(Filter moved, List<Stage> staying) {
       Filter part, UnaryOperator<Filter> move, List<Filter> moved, WorkMeter meter) {
     meter.count((long) WORK_PER_CONDITION * (1 + part.children().size()));
     Filter there = move.apply(part);
+    if (there == null && part instanceof Or) {
+      // a branch that can never match may be all that holds it back
+      Filter normal = NormalForm.of(part, meter);
+      there = normal == part ? null : move.apply(normal);
+    }
     return there != null && moved.add(there);
   }
 

@@ -10,6 +10,10 @@ public enum Always implements Filter {
   TRUE,
   FALSE;
 
+  static Always of(boolean matches) {
+    return matches ? TRUE : FALSE;
+  }
+
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     return this == TRUE;

@@ -38,6 +38,7 @@ final class Comparison implements ValueMatcher {
   private final Value operand;
   private final int rank;
   private final boolean nan;
+  private final Nulls nulls;
 
   private final Collation collation;
 
@@ -47,6 +48,7 @@ final class Comparison implements ValueMatcher {
   Comparison(Side side, Value operand, FilterParser parser) {
     this.collation = parser.collation().forOperand(operand);
     this.bound = parser.comparable(operand);
+    this.nulls = Nulls.of(parser);
     this.side = side;
     this.operand = operand;
     this.rank = BsonTypes.rank(operand.type());
@@ -56,10 +58,10 @@ final class Comparison implements ValueMatcher {
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     if (operand.type() == BsonTypes.NULL) {
-      return side.inclusive && value.isNullish();
+      return side.inclusive && nulls.contain(value);
     }
     if (value.isMissing() || BsonTypes.rank(value.type()) != rank) {
-      return operand.type() == (side.below ? BsonTypes.MAX_KEY : BsonTypes.MIN_KEY);
+      return isOfAllTypes();
     }
     if (nan || Numbers.isNaN(value)) {
       return side.inclusive && nan && Numbers.isNaN(value);
@@ -72,16 +74,25 @@ final class Comparison implements ValueMatcher {
   public Intervals intervals() {
     return switch (operand.type()) {
       case BsonTypes.ARRAY -> null;
-      case BsonTypes.NULL -> side.inclusive ? Equality.intervals(operand) : Intervals.NONE;
+      case BsonTypes.NULL -> side.inclusive ? nulls.intervals() : Intervals.NONE;
       case BsonTypes.MIN_KEY, BsonTypes.MAX_KEY -> extreme();
       default -> nan ? ofNaN() : withinBracket();
     };
   }
 
+  /** Whether it asks for what is greater than MinKey, or less than MaxKey. */
+  boolean isOfAllTypes() {
+    return operand.type() == (side.below ? BsonTypes.MAX_KEY : BsonTypes.MIN_KEY);
+  }
+
   private Intervals extreme() {
-    if ((operand.type() == BsonTypes.MAX_KEY) == side.below) {
-      // the array [MaxKey] as a whole is less than MaxKey, but its index key is MaxKey
-      return Intervals.ALL;
+    if (isOfAllTypes()) {
+      return Intervals.exactly(
+          new Interval(
+              Value.MIN_KEY,
+              side.below || side.inclusive,
+              Value.MAX_KEY,
+              !side.below || side.inclusive));
     }
     return side.inclusive ? Intervals.exactly(Interval.point(operand)) : Intervals.NONE;
   }

@@ -40,6 +40,12 @@ record ElemMatchValue(Value argument, ValueMatcher test, WorkMeter meter) implem
   }
 
   @Override
+  public Intervals patternIntervals() {
+    Intervals intervals = test.patternIntervals();
+    return intervals == null ? null : intervals.inexact();
+  }
+
+  @Override
   public String operator() {
     return "$elemMatch";
   }

@@ -6,10 +6,12 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 
-/** {@code $eq}: matches equal values; null also matches undefined and missing ones. */
+/** {@code $eq}: matches equal values; null also matches missing ones. */
 final class Equality implements ValueMatcher {
   private final Value wanted;
-  private final boolean nullish;
+
+  /** Null unless null is wanted. */
+  private final Nulls nulls;
 
   private final Collation collation;
   private final Value comparable;
@@ -18,13 +20,13 @@ final class Equality implements ValueMatcher {
     this.collation = parser.collation().forOperand(wanted);
     this.comparable = parser.comparable(wanted);
     this.wanted = wanted;
-    this.nullish = wanted.isNullish();
+    this.nulls = wanted.isNullish() ? Nulls.of(parser) : null;
   }
 
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
-    if (nullish || value.isMissing()) {
-      return nullish && value.isNullish();
+    if (nulls != null || value.isMissing()) {
+      return nulls != null && nulls.contain(value);
     }
     return BsonOrder.equal(collation.comparable(value), comparable);
   }
@@ -40,7 +42,7 @@ final class Equality implements ValueMatcher {
 
   @Override
   public Intervals intervals() {
-    return intervals(comparable);
+    return nulls == null ? intervals(comparable) : nulls.intervals();
   }
 
   /**
@@ -48,9 +50,6 @@ final class Equality implements ValueMatcher {
    * its first element, or an element of another array.
    */
   static Intervals intervals(Value value) {
-    if (value.isNullish()) {
-      return Intervals.exactly(Interval.point(Value.UNDEFINED), Interval.point(Value.NULL));
-    }
     if (!value.isArray()) {
       return Intervals.exactly(Interval.point(value));
     }

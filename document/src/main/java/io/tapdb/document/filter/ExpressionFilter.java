@@ -12,8 +12,6 @@ import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Truth;
 import io.tapdb.document.expression.Variables;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -26,6 +24,9 @@ final class ExpressionFilter implements Filter {
   private final Operation operation;
   private final ParseContext context;
   private final Function<Doc, RandomGenerator> randomness;
+
+  /** Made when a planner asks. */
+  private Filter parts;
 
   ExpressionFilter(Value text, ParseContext context, Function<Doc, RandomGenerator> randomness) {
     this.text = text;
@@ -61,10 +62,22 @@ final class ExpressionFilter implements Filter {
     return readsMetadata;
   }
 
-  List<FieldComparison> comparisons() {
-    List<FieldComparison> found = new ArrayList<>();
-    FieldComparison.collect(text, context, found);
-    return found;
+  /** The same condition as filters that an index can serve, as far as it has such parts. */
+  Filter parts() {
+    Filter made = parts;
+    if (made == null) {
+      // the parts would draw other random numbers than the whole
+      made = random ? null : new ExpressionParts(context, this::withoutParts).of(text);
+      made = made == null ? this : made;
+      parts = made;
+    }
+    return made;
+  }
+
+  private Filter withoutParts(Value part) {
+    ExpressionFilter filter = new ExpressionFilter(part, context, randomness);
+    filter.parts = filter;
+    return filter;
   }
 
   @Override
@@ -91,7 +104,8 @@ final class ExpressionFilter implements Filter {
   @Override
   public void shape(StringBuilder into) {
     into.append("expr");
-    comparisons()
-        .forEach(each -> into.append(each.intervals().arePoints() ? '=' : '~').append(each.path()));
+    if (parts() != this) {
+      parts().shape(into);
+    }
   }
 }

@@ -54,6 +54,11 @@ public final class Filters {
     return filters.isEmpty() ? Always.TRUE : LogicalFilter.and(filters, meterOf(filters));
   }
 
+  /** The disjunction of at least one filter. */
+  public static Filter or(List<Filter> filters) {
+    return LogicalFilter.or(filters, meterOf(filters));
+  }
+
   private static WorkMeter meterOf(List<Filter> filters) {
     for (Filter filter : filters) {
       if (filter instanceof LogicalFilter logical) {
@@ -87,6 +92,34 @@ public final class Filters {
     }
     return !(filter instanceof PathFilter)
         && filter.children().stream().anyMatch(Filters::readsMetadata);
+  }
+
+  /**
+   * Whether a filter can be tested on any document. An expression may fail on those that the
+   * conditions before it rule out.
+   */
+  public static boolean cannotFail(Filter filter) {
+    if (filter instanceof LogicalFilter || filter instanceof Not) {
+      return filter.children().stream().allMatch(Filters::cannotFail);
+    }
+    return filter instanceof PathFilter
+        || filter instanceof FieldComparison
+        || filter instanceof Always;
+  }
+
+  /** Whether a filter may decide otherwise for null at a path than for a missing field. */
+  public static boolean tellsNullFromMissing(Filter filter, FieldPath path) {
+    if (filter instanceof PathFilter leaf) {
+      return leaf.path().text().equals(path.text())
+          ? leaf.test().accepts(Value.NULL, null) != leaf.test().accepts(Value.MISSING, null)
+          : leaf.path().overlaps(path);
+    }
+    if (filter instanceof FieldComparison comparison) {
+      return comparison.path().overlaps(path) && !comparison.scalarIntervals().isExact();
+    }
+    return filter instanceof LogicalFilter || filter instanceof Not
+        ? filter.children().stream().anyMatch(child -> tellsNullFromMissing(child, path))
+        : dependencies(filter).overlaps(path.text());
   }
 
   /** The filter as a document. */

@@ -4,6 +4,7 @@ package io.tapdb.document.filter;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,28 @@ public record Implication(boolean sameCollation, WorkMeter meter) {
     if (premise instanceof And) {
       return premise.children().stream().anyMatch(part -> holds(part, conclusion));
     }
+    if (premise instanceof FieldComparison comparison) {
+      return ofComparison(comparison, conclusion);
+    }
     return premise instanceof PathFilter leaf && ofLeaf(leaf, conclusion);
+  }
+
+  /** Without arrays, an expression sees the one value that a condition on the path tests. */
+  private boolean ofComparison(FieldComparison premise, Filter conclusion) {
+    if (conclusion instanceof PathFilter leaf
+        && !leaf.isNegated()
+        && leaf.operator().equals("$exists")) {
+      // a path through an array gives an array, also if no element has the field
+      return isWithin(premise.path(), leaf.path())
+          && !premise.admitsMissing()
+          && (leaf.path().size() == 1 || !premise.admitsArrays());
+    }
+    Intervals passed = premise.scalarIntervals();
+    meter.step();
+    meter.count(passed.list().size());
+    return !premise.admitsArrays()
+        && (sameCollation || !passed.dependsOnCollation())
+        && enough(conclusion, premise.path()).cover(passed);
   }
 
   private boolean ofLeaf(PathFilter premise, Filter conclusion) {
@@ -52,19 +74,26 @@ public record Implication(boolean sameCollation, WorkMeter meter) {
       }
       meter.pass(leaf.argument().length());
       if ((sameCollation || !Collation.hasString(leaf.argument()))
+          && (leaf.test().accepts(Value.UNDEFINED, null)
+              || !premise.test().accepts(Value.UNDEFINED, null))
           && Filters.describe(leaf).sameBytes(Filters.describe(premise))) {
         return true;
       }
     }
     Intervals passed = exactIntervals(premise, premise.path());
+    return passed != null && enough(conclusion, premise.path()).cover(passed);
+  }
+
+  /** Values at a path each of which meets the conclusion. */
+  private Intervals enough(Filter conclusion, FieldPath path) {
     List<Interval> enough = new ArrayList<>();
     for (Filter branch : conclusion instanceof Or ? conclusion.children() : List.of(conclusion)) {
-      Intervals intervals = exactIntervals(branch, premise.path());
+      Intervals intervals = exactIntervals(branch, path);
       if (intervals != null) {
         enough.addAll(intervals.list());
       }
     }
-    return passed != null && Intervals.of(enough, true).cover(passed);
+    return Intervals.of(enough, true);
   }
 
   /** The values that pass a condition on that path; null if it is none, or they are not known. */
@@ -83,9 +112,13 @@ public record Implication(boolean sameCollation, WorkMeter meter) {
 
   /** Whether the condition fails for every document without a value at that path. */
   private static boolean needs(PathFilter premise, FieldPath path) {
-    String tested = premise.path().text();
-    boolean within = tested.equals(path.text()) || tested.startsWith(path.text() + ".");
     // a path into an array may lead to no value at all, which passes any negation
-    return within && (path.size() == 1 || !premise.isNegated()) && !premise.matches(Doc.EMPTY);
+    return isWithin(premise.path(), path)
+        && (path.size() == 1 || !premise.isNegated())
+        && !premise.matches(Doc.EMPTY);
+  }
+
+  private static boolean isWithin(FieldPath tested, FieldPath path) {
+    return tested.text().equals(path.text()) || tested.text().startsWith(path.text() + ".");
   }
 }

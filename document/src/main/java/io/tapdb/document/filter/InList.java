@@ -8,6 +8,7 @@ import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 /** {@code $in}: matches any of several values, or strings that match any of several patterns. */
 final class InList implements ValueMatcher {
@@ -19,7 +20,9 @@ final class InList implements ValueMatcher {
   private final List<Value> sorted;
 
   private final RegexMatcher[] patterns;
-  private final boolean nullish;
+
+  /** Null unless null is listed. */
+  private final Nulls nulls;
 
   InList(Value argument, List<Value> values, List<RegexMatcher> patterns, FilterParser parser) {
     Collation collation = parser.collation();
@@ -35,13 +38,13 @@ final class InList implements ValueMatcher {
     }
     this.sorted = ListedValues.of(comparable, meter.counting(BsonOrder.COMPARATOR));
     this.patterns = patterns.toArray(new RegexMatcher[0]);
-    this.nullish = comparable.size() < values.size();
+    this.nulls = comparable.size() < values.size() ? Nulls.of(parser) : null;
   }
 
   @Override
   public boolean accepts(Value value, ArrayPosition position) {
     if (value.isNullish()) {
-      return nullish;
+      return nulls != null && nulls.contain(value);
     }
     if (Collections.binarySearch(sorted, collation.comparable(value), BsonOrder.COMPARATOR) >= 0) {
       return true;
@@ -57,26 +60,37 @@ final class InList implements ValueMatcher {
 
   @Override
   public Intervals intervals() {
-    if (!nullish && patterns.length == 0 && sorted.stream().noneMatch(Value::isArray)) {
+    if (nulls == null && patterns.length == 0 && sorted.stream().noneMatch(Value::isArray)) {
       return Intervals.points(sorted);
     }
+    return intervals(RegexMatcher::intervals);
+  }
+
+  @Override
+  public Intervals patternIntervals() {
+    return patterns.length == 0
+            || patterns[0].patternIntervals() == null
+            || sorted.stream().anyMatch(Collation::hasString)
+        ? null
+        : intervals(RegexMatcher::patternIntervals);
+  }
+
+  private Intervals intervals(Function<RegexMatcher, Intervals> ofPattern) {
     List<Intervals> each = new ArrayList<>(sorted.size() + patterns.length + 1);
-    if (nullish) {
-      each.add(Equality.intervals(Value.NULL));
+    if (nulls != null) {
+      each.add(nulls.intervals());
     }
     for (Value value : sorted) {
       each.add(Equality.intervals(value));
     }
     for (RegexMatcher pattern : patterns) {
-      each.add(pattern.intervals());
+      each.add(ofPattern.apply(pattern));
     }
-    return together(each);
+    return Intervals.ofAny(each);
   }
 
-  /** The union of many intervals, with a single sort. */
-  private static Intervals together(List<Intervals> each) {
-    List<Interval> list = each.stream().flatMap(one -> one.list().stream()).toList();
-    return Intervals.of(list, each.stream().allMatch(Intervals::isExact));
+  List<RegexMatcher> patterns() {
+    return List.of(patterns);
   }
 
   @Override

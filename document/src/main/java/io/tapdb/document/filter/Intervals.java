@@ -2,6 +2,7 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.AbstractList;
@@ -150,7 +151,26 @@ public final class Intervals {
     return true;
   }
 
-  Intervals inexact() {
+  /** Whether they reach the least or the greatest of all values, as those of a negation do. */
+  public boolean areOpen() {
+    return !list.isEmpty()
+        && ((list.getFirst().low().type() == BsonTypes.MIN_KEY && !list.getFirst().isPoint())
+            || (list.getLast().high().type() == BsonTypes.MAX_KEY && !list.getLast().isPoint()));
+  }
+
+  /** The same and one more value, which is the key of some matching documents. */
+  Intervals with(Value key) {
+    return contains(key) ? this : ofAny(List.of(this, atMost(Interval.point(key))));
+  }
+
+  /** The union of many, with a single sort. */
+  public static Intervals ofAny(List<Intervals> each) {
+    List<Interval> all = each.stream().flatMap(one -> one.list.stream()).toList();
+    return of(all, each.stream().allMatch(Intervals::isExact));
+  }
+
+  /** The same values, as bounds that prove nothing. */
+  public Intervals inexact() {
     return exact ? new Intervals(list, false) : this;
   }
 
@@ -181,15 +201,9 @@ public final class Intervals {
     return of(shared, exact && other.exact);
   }
 
-  /**
-   * The index bounds of the negated condition, or null when there are none.
-   *
-   * <p>Only exact intervals can be inverted: then an array matches the negated condition only if
-   * the keys of all its elements are outside. Intervals with null or undefined cannot be inverted,
-   * because documents with an array in the path can have these keys whatever their values are.
-   */
+  /** All other values; null unless these are exact. */
   Intervals complement() {
-    if (!exact || contains(Value.NULL) || contains(Value.UNDEFINED)) {
+    if (!exact) {
       return null;
     }
     List<Interval> gaps = new ArrayList<>();

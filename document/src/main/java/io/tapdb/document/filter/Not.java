@@ -7,8 +7,8 @@ import io.tapdb.document.expression.Dependencies;
 import java.util.List;
 
 /**
- * {@code $not} with several operators: negates their conjunction at one path. A single operator is
- * negated by {@link PathFilter}.
+ * Negates a filter, such as the conjunction of several operators under {@code $not}. A single
+ * operator is negated by {@link PathFilter}.
  */
 public final class Not implements Filter {
   private final Filter child;

@@ -39,6 +39,24 @@ public final class PathFilter implements Filter {
     return test;
   }
 
+  /** The filter that matches all other documents. */
+  PathFilter opposite() {
+    return new PathFilter(path, test, !negated, meter);
+  }
+
+  /** Whether it has the same test, negated or not. */
+  boolean testsLike(PathFilter other) {
+    return operator().equals(other.operator())
+        && argument().sameBytes(other.argument())
+        && test.siblingOperators().toString().equals(other.test.siblingOperators().toString());
+  }
+
+  /** An {@code $elemMatch} with that filter at the same path. */
+  PathFilter withElements(Filter ofElements) {
+    Value argument = Value.of(Filters.describe(ofElements));
+    return new PathFilter(path, new ElemMatchObject(argument, ofElements, meter), false, meter);
+  }
+
   PathFilter at(FieldPath other) {
     return new PathFilter(other, test, negated, meter);
   }
@@ -58,20 +76,42 @@ public final class PathFilter implements Filter {
     return negated;
   }
 
-  /**
-   * The index bounds at this path.
-   *
-   * @return null when there are none
-   */
+  /** The bounds in an index without arrays on the path; null when there are none. */
+  public Intervals scalarIntervals() {
+    return negated ? test.negatedIntervals() : test.intervals();
+  }
+
+  /** The same for patterns, which ignore collations, in an index without one; null for others. */
+  public Intervals patternIntervals() {
+    Intervals accepted = test.patternIntervals();
+    return negated && accepted != null ? accepted.complement() : accepted;
+  }
+
+  /** The bounds in any index on the path; null when there are none. */
   public Intervals intervals() {
-    if (negated) {
-      // for a.0 an array in position 0 is tested as a whole, but the index has its elements
-      return hasNumber() ? null : test.negatedIntervals();
+    return withArrays(scalarIntervals());
+  }
+
+  /** What remains of the {@link #scalarIntervals} if there may be arrays on the path. */
+  public Intervals withArrays(Intervals intervals) {
+    if (intervals == null) {
+      return null;
     }
-    Intervals intervals = test.intervals();
+    if (negated) {
+      // for a.0 an array in position 0 is tested as a whole, but the index has its elements;
+      // for a.b an array without documents meets any negation, and has the key null
+      if (hasNumber() || (path.size() > 1 && !intervals.contains(Value.NULL))) {
+        return null;
+      }
+      // so does an empty array, whose key is undefined
+      return intervals.isExact() ? intervals.with(Value.UNDEFINED) : intervals;
+    }
+    if (test instanceof Comparison comparison && comparison.isOfAllTypes()) {
+      // the array [MaxKey] as a whole is less than MaxKey, but its index key is MaxKey
+      return hasNumber() ? null : Intervals.ALL;
+    }
     // a.0 is also the field "0" of documents in the array a; if it is missing, no index key says so
-    boolean notInKeys = intervals != null && hasNumber() && intervals.contains(Value.NULL);
-    return notInKeys ? null : intervals;
+    return hasNumber() && intervals.contains(Value.NULL) ? null : intervals;
   }
 
   private boolean hasNumber() {

@@ -46,9 +46,6 @@ record Precedence(int rank, String path, List<Precedence> inner) implements Comp
       return of(
           leaf.isNegated() ? new NotMatcher(leaf.test()) : leaf.test(), leaf.path().text(), meter);
     }
-    if (condition instanceof Or or && or.listedPath() != null) {
-      return new Precedence("$in", or.listedPath(), List.of());
-    }
     String operator = condition instanceof LogicalFilter logical ? logical.operator() : "$not";
     return new Precedence(
         operator, "", condition.children().stream().map(each -> of(each, meter)).toList());

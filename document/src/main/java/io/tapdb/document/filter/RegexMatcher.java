@@ -40,9 +40,23 @@ final class RegexMatcher implements ValueMatcher {
 
   @Override
   public Intervals intervals() {
-    String prefix = byteOrder ? program.literalPrefix() : "";
+    return intervals(byteOrder);
+  }
+
+  @Override
+  public Intervals patternIntervals() {
+    return byteOrder ? null : intervals(true);
+  }
+
+  private Intervals intervals(boolean byBytes) {
+    String prefix = byBytes ? program.literalPrefix() : "";
     Interval texts = prefix.isEmpty() ? TypeBracket.of(BsonTypes.STRING) : startingWith(prefix);
-    return Intervals.of(List.of(texts, Interval.point(same)), byteOrder && program.isPrefixOnly());
+    return Intervals.of(List.of(texts, Interval.point(same)), byBytes && program.isPrefixOnly());
+  }
+
+  /** The pattern as it stands in a list. */
+  Value asValue() {
+    return same;
   }
 
   /** The strings that start with the prefix. */

@@ -5,7 +5,6 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Numbers;
@@ -58,10 +57,7 @@ final class TopLevelOperators {
   }
 
   private static Filter or(Value argument, FilterParser parser) {
-    Doc in = LongOr.asIn(argument);
-    return in == null
-        ? LogicalFilter.or(filters("$or", argument, parser), parser.meter())
-        : parser.document(in);
+    return ListedOr.of(filters("$or", argument, parser), parser);
   }
 
   private static List<Filter> filters(String name, Value argument, FilterParser parser) {

@@ -32,6 +32,14 @@ interface ValueMatcher {
     return null;
   }
 
+  /**
+   * The bounds in an index without a collation if the filter has one, and only patterns test
+   * strings; otherwise null.
+   */
+  default Intervals patternIntervals() {
+    return null;
+  }
+
   /** The index bounds of values that do not pass, or null when there are none. */
   default Intervals negatedIntervals() {
     Intervals accepted = intervals();

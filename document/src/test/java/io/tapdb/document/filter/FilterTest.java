@@ -56,15 +56,15 @@ class FilterTest {
   }
 
   @Test
-  void nullStandsForMissingAndUndefined() {
+  void nullStandsForMissingButNotForUndefined() {
     check(
         """
-        {a: null} | {a: null} ; {} ; {a: undefined} ; {a: [1, null]} ; {b: 1} | {a: 1} ; {a: []} ; {a: [1]} ; {a: {}}
+        {a: null} | {a: null} ; {} ; {a: [1, null]} ; {b: 1} | {a: undefined} ; {a: 1} ; {a: []} ; {a: [1]} ; {a: {}}
         {"a.b": null} | {a: {}} ; {a: 1} ; {} ; {a: [{b: 1}, {c: 2}]} ; {a: {b: null}} | {a: [1, 2]} ; {a: []} ; {a: {b: 1}} ; {a: [{b: 1}]}
-        {a: {$ne: null}} | {a: 1} ; {a: []} ; {a: [1]} | {} ; {a: null} ; {a: undefined} ; {a: [null]}
-        {a: {$in: [null, 3]}} | {} ; {a: 3} ; {a: null} ; {a: undefined} | {a: 4} ; {a: []}
+        {a: {$ne: null}} | {a: 1} ; {a: []} ; {a: [1]} ; {a: undefined} | {} ; {a: null} ; {a: [null]}
+        {a: {$in: [null, 3]}} | {} ; {a: 3} ; {a: null} | {a: undefined} ; {a: 4} ; {a: []}
         {a: {$nin: [null, 3]}} | {a: 4} ; {a: []} | {} ; {a: 3}
-        {a: {$lte: null}} | {} ; {a: null} ; {a: undefined} | {a: 1} ; {a: MinKey}
+        {a: {$lte: null}} | {} ; {a: null} | {a: undefined} ; {a: 1} ; {a: MinKey}
         {a: {$gte: null}} | {} ; {a: null} | {a: 1}
         {a: {$gt: null}} | - | {} ; {a: null} ; {a: undefined} ; {a: 1}
         {a: {$lt: null}} | - | {} ; {a: null} ; {a: MinKey}

@@ -37,7 +37,7 @@ class IntervalsTest {
             """
             {a: 5} | [[5, 5]]
             {a: "x"} | [["x", "x"]]
-            {a: null} | [[UND, UND], [null, null]]
+            {a: null} | [[null, null]]
             {a: []} | [[UND, UND], [[], []]] inexact
             {a: [7, 8]} | [[7, 7], [[7, 8], [7, 8]]] inexact
             {a: {$gt: 5}} | [(5, INF]]
@@ -50,7 +50,7 @@ class IntervalsTest {
             {a: {$lt: "m"}} | [["", "m")]
             {a: {$gt: {b: 1}}} | [({"b": 1}, [])]
             {a: {$gte: true}} | [[true, true]]
-            {a: {$lte: null}} | [[UND, UND], [null, null]]
+            {a: {$lte: null}} | [[null, null]]
             {a: {$gt: null}} | []
             {a: {$gt: MinKey}} | [[MIN, MAX]] inexact
             {a: {$lte: MinKey}} | [[MIN, MIN]]
@@ -58,7 +58,7 @@ class IntervalsTest {
             {a: {$gt: [1]}} | null
             {a: {$in: [3, 1, 2]}} | [[1, 1], [2, 2], [3, 3]]
             {a: {$in: [1, 2, 1.0, 1]}} | [[1, 1], [2, 2]]
-            {a: {$in: [1, null]}} | [[UND, UND], [null, null], [1, 1]]
+            {a: {$in: [1, null]}} | [[null, null], [1, 1]]
             {a: {$in: []}} | []
             {a: {$in: [/^ab/, 1]}} | [[1, 1], ["ab", "ac"), [/^ab/, /^ab/]]
             {a: {$in: [1, [2]]}} | [[1, 1], [2, 2], [[2], [2]]] inexact
@@ -73,7 +73,8 @@ class IntervalsTest {
             {a: {$nin: [5, 6]}} | [[MIN, 5), (5, 6), (6, MAX]]
             {a: {$not: {$gt: 5}}} | [[MIN, 5], (INF, MAX]]
             {a: {$not: {$lt: "b"}}} | [[MIN, ""), ["b", MAX]]
-            {a: {$ne: null}} | null
+            {a: {$ne: null}} | [[MIN, null), (null, MAX]]
+            {"a.b": {$ne: null}} | null
             {a: {$ne: [1]}} | null
             {a: {$not: /^ab/}} | [[MIN, "ab"), ["ac", /^ab/), (/^ab/, MAX]]
             {a: {$not: /ab/}} | null

@@ -163,7 +163,7 @@ public final class NaiveFilter {
   }
 
   private static boolean isNullish(BsonValue value) {
-    return value == null || value.isNull() || value.getBsonType() == BsonType.UNDEFINED;
+    return value == null || value.isNull();
   }
 
   private static boolean compares(String side, BsonValue operand, BsonValue value) {

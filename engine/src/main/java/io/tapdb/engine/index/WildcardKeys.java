@@ -51,6 +51,15 @@ public record WildcardKeys(
     return false;
   }
 
+  /** Whether some document may have several arrays on a path. */
+  public static boolean mayNestArrays(long multikey, FieldPath path) {
+    int arrays = 0;
+    for (int i = 1; i <= path.size(); i++) {
+      arrays += (multikey & bitOf(String.join(".", path.parts().subList(0, i)))) == 0 ? 0 : 1;
+    }
+    return arrays > 1;
+  }
+
   /** The bits are stored, so this must never change. */
   private static long bitOf(String path) {
     return 1L << ((path.hashCode() * 0x9E3779B9) >>> 26);

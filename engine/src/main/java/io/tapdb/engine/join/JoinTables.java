@@ -133,10 +133,10 @@ public final class JoinTables {
     Predicates.Predicate best = null;
     Lookups chosen = null;
     for (Predicates.Predicate each : scope.predicates().all()) {
-      if (each.intervals().arePoints() && each.origin() != Predicates.Origin.SCALAR_EXPRESSION) {
+      if (each.withArrays() != null && each.withArrays().arePoints()) {
         Field field = new Field(scope.collection().uuid(), each.path().text());
         Lookups known = lookups.computeIfAbsent(field, unused -> new Lookups());
-        known.note(each.intervals());
+        known.note(each.withArrays());
         if (known.worth(small) > (chosen == null ? 0 : chosen.worth(small))) {
           best = each;
           chosen = known;
@@ -149,7 +149,7 @@ public final class JoinTables {
     }
     return chosen == null || chosen.table == null
         ? null
-        : chosen.table.candidates(best.intervals());
+        : chosen.table.candidates(best.withArrays());
   }
 
   private JoinTable build(FieldPath path, Collation collation, Reader reader, boolean small) {

@@ -36,6 +36,33 @@ public record Fetch(PlanNode input, Filter filter) implements PlanNode {
   }
 
   @Override
+  public PlanNode counting() {
+    return new Counting(input.counting());
+  }
+
+  private record Counting(PlanNode input) implements PlanNode {
+    @Override
+    public String stage() {
+      return "FETCH";
+    }
+
+    @Override
+    public Stage open(Reader reader) {
+      return new Stage(this, List.of(input.open(reader))) {
+        @Override
+        protected boolean advance(Row row) {
+          boolean found = input().next(row);
+          if (found && row.document == null) {
+            stats.docsExamined++;
+            row.document = Doc.EMPTY;
+          }
+          return found;
+        }
+      };
+    }
+  }
+
+  @Override
   public Stage open(Reader reader) {
     return new Stage(this, List.of(input.open(reader))) {
       @Override

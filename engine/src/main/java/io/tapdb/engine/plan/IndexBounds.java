@@ -21,21 +21,22 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The ranges of keys that an index scan has to read.
+ * The keys that an index scan has to read: a set of intervals for each field.
  *
- * <p>There is one range for each combination of values of the leading fields with equality
- * conditions. The first field with a range condition is the last that bounds the keys; later fields
- * are tested on each key.
+ * <p>A cursor is opened on one range for each combination of values of the leading fields with
+ * equalities, up to the first field with another condition. Within a range, a {@link KeySeeker}
+ * finds the keys whose later fields are within their bounds.
  */
 public final class IndexBounds {
-  /** With more ranges than this, seeking to each does not pay off. */
-  private static final int MAX_RANGES = 500;
+  /** Of more combinations than this, most have no key; seeking meets only those that have. */
+  private static final int MAX_RANGES = 16;
 
   private final IndexEntry index;
   private final List<Intervals> fields;
   private final Doc given;
   private final KeyRange givenRange;
-  private final int bounded;
+  private final int ranged;
+  private final int limited;
 
   /**
    * The keys with the allowed values.
@@ -47,7 +48,8 @@ public final class IndexBounds {
     this.fields = fields;
     this.given = null;
     this.givenRange = null;
-    this.bounded = countBounded();
+    this.ranged = countRanged();
+    this.limited = countLimited();
   }
 
   /**
@@ -65,7 +67,8 @@ public final class IndexBounds {
           ErrorCode.KEY_BOUNDS_REVERSED,
           "The value provided for min() does not come before the value provided for max().");
     }
-    this.bounded = 0;
+    this.ranged = 0;
+    this.limited = 0;
     this.givenRange = new KeyRange(low, high);
     this.given =
         new DocWriter()
@@ -96,7 +99,15 @@ public final class IndexBounds {
         ErrorCode.KEY_BOUNDS_OF_OTHER_INDEX, "The index chosen is not compatible with min/max");
   }
 
-  private int countBounded() {
+  private int countLimited() {
+    int count = fields.size();
+    while (count > 0 && fields.get(count - 1) == null) {
+      count--;
+    }
+    return count;
+  }
+
+  private int countRanged() {
     long combinations = 1;
     for (int i = 0; i < fields.size(); i++) {
       Intervals intervals = fields.get(i);
@@ -114,22 +125,32 @@ public final class IndexBounds {
     return fields.size();
   }
 
-  /** The range with that number, in key order; the last bounded field varies fastest. */
+  /** The range with that number, in key order; the last field varies fastest. */
   private KeyRange rangeAt(int number, int count) {
     KeyWriter prefix = new KeyWriter();
     int stride = count;
-    for (int field = 0; field < bounded; field++) {
+    for (int field = 0; field < ranged; field++) {
       boolean descending = index.fields().get(field).descending();
-      List<Interval> intervals = fields.get(field).list();
-      stride /= intervals.size();
-      int at = number / stride % intervals.size();
-      Interval interval = intervals.get(descending ? intervals.size() - 1 - at : at);
+      int size = fields.get(field).list().size();
+      stride /= size;
+      Interval interval = inKeyOrder(field, number / stride % size);
       if (!interval.isPoint()) {
         return range(prefix.toByteArray(), interval, descending);
       }
       prefix.add(interval.low(), descending);
     }
     return startingWith(prefix.toByteArray());
+  }
+
+  private Interval inKeyOrder(int field, int position) {
+    List<Interval> intervals = fields.get(field).list();
+    boolean descending = index.fields().get(field).descending();
+    return intervals.get(descending ? intervals.size() - 1 - position : position);
+  }
+
+  /** One interval of a field in key order, as bounds for the rest of a key from that field on. */
+  KeyRange ofField(int field, int position) {
+    return range(new byte[0], inKeyOrder(field, position), index.fields().get(field).descending());
   }
 
   /** All keys whose first values have that encoding. */
@@ -173,8 +194,8 @@ public final class IndexBounds {
     if (givenRange != null) {
       return List.of(givenRange);
     }
-    int product = 1;
-    for (Intervals field : fields.subList(0, bounded)) {
+    int product = isEmpty() ? 0 : 1;
+    for (Intervals field : fields.subList(0, ranged)) {
       product *= field.list().size();
     }
     int count = product;
@@ -191,8 +212,20 @@ public final class IndexBounds {
     };
   }
 
+  /** Whether some field has no allowed value. */
+  public boolean isEmpty() {
+    for (Intervals field : fields) {
+      if (field != null && field.list().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the keys are all those between two ends. */
   public boolean isOneRange() {
-    return fields.subList(0, bounded).stream().allMatch(each -> each.list().size() == 1);
+    return limited == ranged
+        && fields.subList(0, ranged).stream().allMatch(each -> each.list().size() == 1);
   }
 
   /** The bounds given by a user, as shown by {@code explain}, or null. */
@@ -201,8 +234,13 @@ public final class IndexBounds {
   }
 
   /** The number of leading fields for which the ranges match their intervals exactly. */
-  public int bounded() {
-    return bounded;
+  int ranged() {
+    return ranged;
+  }
+
+  /** The number of fields up to the last that has bounds. */
+  int limited() {
+    return limited;
   }
 
   /** The allowed values of each field, null for any. */
@@ -210,9 +248,9 @@ public final class IndexBounds {
     return fields;
   }
 
-  /** Whether the field has the same single value in all ranges. */
+  /** Whether the field has the same single value in all keys. */
   public boolean isConstant(int field) {
-    Intervals intervals = field < bounded ? fields.get(field) : null;
+    Intervals intervals = fields.get(field);
     return intervals != null
         && intervals.list().size() == 1
         && intervals.list().getFirst().isPoint();

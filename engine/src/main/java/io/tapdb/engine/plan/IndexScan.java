@@ -4,19 +4,20 @@ package io.tapdb.engine.plan;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.filter.Intervals;
 import io.tapdb.engine.catalog.IndexEntry;
-import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads ranges of an index in key order; returns record ids and keys, no documents. */
+/** Reads the keys of an index that are within its bounds and pass its filter, in key order. */
 public final class IndexScan implements PlanNode {
   private final IndexEntry index;
   private final IndexBounds bounds;
   private final boolean backward;
+  private final KeyFilter filter;
   private final String stage;
   private final Distinct distinct;
 
@@ -24,32 +25,54 @@ public final class IndexScan implements PlanNode {
    * Asks for only the first key with each value of the leading fields.
    *
    * @param fields the number of those fields
-   * @param skipsNull false if all keys with null in the last of them are wanted, since they do not
-   *     tell null from a missing field
+   * @param ofElements whether the values themselves are wanted, not documents: a document may come
+   *     once for each element, and one with null does not stand for those without the field
    */
-  public record Distinct(int fields, boolean skipsNull) {}
+  public record Distinct(int fields, boolean ofElements) {}
 
-  public IndexScan(IndexEntry index, IndexBounds bounds, boolean backward) {
-    this(index, bounds, backward, "IXSCAN", null);
+  /**
+   * Creates a scan.
+   *
+   * @param filter null accepts every key
+   */
+  public IndexScan(IndexEntry index, IndexBounds bounds, boolean backward, KeyFilter filter) {
+    this(index, bounds, backward, filter, "IXSCAN", null);
   }
 
   private IndexScan(
-      IndexEntry index, IndexBounds bounds, boolean backward, String stage, Distinct distinct) {
+      IndexEntry index,
+      IndexBounds bounds,
+      boolean backward,
+      KeyFilter filter,
+      String stage,
+      Distinct distinct) {
     this.index = index;
     this.bounds = bounds;
     this.backward = backward;
+    this.filter = filter;
     this.stage = stage;
     this.distinct = distinct;
   }
 
-  /** The same scan, shown as one whose keys are only counted. */
+  /** The same scan; if it takes all keys of one range, shown as one whose keys are only counted. */
   public IndexScan counted() {
-    return new IndexScan(index, bounds, backward, "COUNT_SCAN", null);
+    return filter == null && bounds.isOneRange()
+        ? new IndexScan(index, bounds, backward, null, "COUNT_SCAN", null)
+        : this;
   }
 
   /** The scan that jumps from each value to the next. */
   public IndexScan distinct(Distinct wanted) {
-    return new IndexScan(index, bounds, backward, "DISTINCT_SCAN", wanted);
+    return new IndexScan(index, bounds, backward, filter, "DISTINCT_SCAN", wanted);
+  }
+
+  /** Equal for scans that return all keys of the same one range; null for other scans. */
+  public Object keys() {
+    if (filter != null || bounds.isEmpty() || !bounds.isOneRange()) {
+      return null;
+    }
+    KeyRange range = bounds.ranges().getFirst();
+    return List.of(index.table(), ByteBuffer.wrap(range.low()), ByteBuffer.wrap(range.high()));
   }
 
   @Override
@@ -64,6 +87,9 @@ public final class IndexScan implements PlanNode {
 
   @Override
   public void describe(DocWriter into) {
+    if (filter != null) {
+      into.put("filter", filter.describe());
+    }
     IndexText.describe(index, bounds, backward, into);
   }
 
@@ -72,181 +98,110 @@ public final class IndexScan implements PlanNode {
     return stage + " " + IndexText.keyPattern(index);
   }
 
-  /** The start that a key shares with those to skip after it; null if there are none. */
-  private byte[] skippedAfter(byte[] key, byte[] types) {
-    KeyReader values = new KeyReader(key, types);
-    int start = 0;
-    int end = 0;
-    for (int i = 0; i < distinct.fields(); i++) {
-      start = end;
-      end = values.skip(index.fields().get(i).descending());
-    }
-    boolean descending = index.fields().get(distinct.fields() - 1).descending();
-    // null and undefined take one byte
-    boolean nullish =
-        end - start == 1
-            && new KeyReader(new byte[] {key[start]}, new byte[0]).next(descending).isNullish();
-    return nullish && !distinct.skipsNull() ? null : Arrays.copyOf(key, end);
-  }
-
   @Override
   public Stage open(Reader reader) {
-    return new Scan(this, reader);
+    return new Scan(reader);
   }
 
-  /** False if the key shows that a field after the bounded ones does not match the filter. */
-  private boolean admits(byte[] key, byte[] types) {
-    int last = lastTested();
-    if (last < bounds.bounded() || !KeyReader.canRestore(types)) {
-      return true;
-    }
-    KeyReader values = new KeyReader(key, types);
-    for (int i = 0; i <= last; i++) {
-      Value value = values.next(index.fields().get(i).descending());
-      Intervals wanted = i < bounds.bounded() ? null : bounds.fields().get(i);
-      if (wanted != null && !wanted.contains(value)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private int lastTested() {
-    int last = bounds.fields().size() - 1;
-    while (last >= bounds.bounded() && bounds.fields().get(last) == null) {
-      last--;
-    }
-    return last;
-  }
-
-  private static final class Scan extends Stage {
-    private final IndexScan node;
+  private final class Scan extends Stage {
     private final Reader reader;
-    private List<KeyRange> ranges;
-    private final boolean isPoint;
+    private final KeyWalk walk;
+    private final KeySeeker seeker;
+    private final boolean isPoint = Tables.kind(index.table()) == Tables.POINT;
     private RecordIdSet seen;
-    private EntryCursor cursor;
-    private int number;
-    private int range;
-    private byte[] last;
-    private KeyRange skipped;
 
-    Scan(IndexScan node, Reader reader) {
-      super(node, List.of());
-      this.node = node;
+    Scan(Reader reader) {
+      super(IndexScan.this, List.of());
       this.reader = reader;
-
-      this.isPoint = Tables.kind(node.index.table()) == Tables.POINT;
+      this.walk = new KeyWalk(reader, index.table(), bounds, backward, stats);
+      this.seeker =
+          bounds.limited() > bounds.ranged()
+              ? new KeySeeker(bounds, index.fields(), backward, memory(reader))
+              : null;
     }
 
     @Override
     protected boolean advance(Row row) {
-      while (true) {
-        reader.tick();
-        if (cursor != null && number != reader.number()) {
-          closeCursor();
-        }
-        if (cursor == null && !open()) {
-          return false;
-        }
-        if (!cursor.next()) {
-          closeCursor();
-          last = null;
-          range++;
-          continue;
-        }
-        last = cursor.key();
-        stats.keysExamined++;
-        if (skipped != null && skipped.contains(last)) {
-          // the step to the next key was tried first, since a seek costs far more
-          jumpTo(node.backward ? skipped.low() : skipped.high());
-        } else if (take(row)) {
+      while (walk.next()) {
+        read(row);
+        byte[] bound = seeker == null ? null : seeker.boundAfter(row.key, row.types);
+        if (bound != null) {
+          walk.skipTo(bound);
+        } else if (isFirstKey(row) && (filter == null || filter.accepts(row, reader, stats))) {
+          if (distinct != null) {
+            skipEqual(row);
+          }
           return true;
         }
       }
+      return false;
     }
 
-    /** Keeps the cursor if it can: opening one costs ten times as much as a seek. */
-    private void jumpTo(byte[] bound) {
-      last = bound;
-      if (bound != null && ranges.get(range).contains(bound)) {
-        stats.seeks++;
-        cursor.seek(bound);
-      } else {
-        closeCursor();
-      }
-    }
-
-    private boolean open() {
-      if (ranges == null) {
-        ranges = node.backward ? node.bounds.ranges().reversed() : node.bounds.ranges();
-      }
-      if (range >= ranges.size()) {
-        return false;
-      }
-      KeyRange left = ranges.get(range);
-      if (last != null) {
-        left =
-            node.backward
-                ? new KeyRange(left.low(), last)
-                : new KeyRange(Arrays.copyOf(last, last.length + 1), left.high());
-      }
-      if (last != null && left.isEmpty()) {
-        last = null;
-        range++;
-        return open();
-      }
-      stats.seeks++;
-      number = reader.number();
-      if (seen == null && reader.isMultikey(node.index)) {
-        // also if the first array was added after planning
-        seen = new RecordIdSet(memory(reader));
-      }
-      cursor = reader.scan(node.index.table(), left, node.backward);
-      return true;
-    }
-
-    private boolean take(Row row) {
-      byte[] value = cursor.value();
-      row.index = node.index;
-      row.key = last;
+    private void read(Row row) {
+      byte[] value = walk.value();
+      row.index = index;
+      row.key = walk.key();
       row.document = null;
       if (isPoint) {
         row.recordId = Tables.recordId(value, 0);
         row.types = Arrays.copyOfRange(value, Long.BYTES, value.length);
       } else {
-        row.recordId = Tables.recordId(last);
+        row.recordId = Tables.recordId(row.key);
         row.types = value;
       }
-      if (!node.admits(row.key, row.types)) {
-        return false;
-      }
-      if (seen != null && !seen.add(row.recordId)) {
-        stats.duplicatesDropped++;
-        return false;
-      }
-      if (node.distinct != null) {
-        byte[] start = node.skippedAfter(row.key, row.types);
-        skipped = start == null ? null : IndexBounds.startingWith(start);
-      }
-      return true;
     }
 
-    private void closeCursor() {
-      if (cursor != null) {
-        reader.close(cursor);
-        cursor = null;
+    private boolean isFirstKey(Row row) {
+      if (distinct != null && distinct.ofElements()) {
+        return true;
       }
+      if (seen == null && reader.isMultikey(index)) {
+        // also if the first array was added after planning
+        seen = new RecordIdSet(memory(reader));
+      }
+      boolean first = seen == null || seen.add(row.recordId);
+      stats.duplicatesDropped += first ? 0 : 1;
+      return first;
+    }
+
+    /** Passes over the keys that begin as that of the row does. */
+    private void skipEqual(Row row) {
+      KeyReader values = new KeyReader(row.key, row.types);
+      int start = 0;
+      int end = 0;
+      for (int i = 0; i < distinct.fields(); i++) {
+        start = end;
+        end = values.skip(index.fields().get(i).descending());
+      }
+      // null and undefined take one byte
+      if (!distinct.ofElements() || end - start > 1 || standsForValue(row, row.key[start])) {
+        KeyRange equal = IndexBounds.startingWith(Arrays.copyOf(row.key, end));
+        walk.skipTo(backward ? equal.low() : equal.high());
+      }
+    }
+
+    /** A missing field has the key null too, and an empty array the key undefined. */
+    private boolean standsForValue(Row row, byte key) {
+      IndexField field = index.fields().get(distinct.fields() - 1);
+      Value value = new KeyReader(new byte[] {key}, new byte[0]).next(field.descending());
+      if (!value.isNullish()) {
+        return true;
+      }
+      if (row.document == null) {
+        stats.docsExamined++;
+        row.document = reader.document(row.recordId);
+      }
+      return row.document != null && field.path().valueIn(row.document).type() == value.type();
     }
 
     @Override
     public void detach() {
-      closeCursor();
+      walk.closeCursor();
     }
 
     @Override
     public void close() {
-      closeCursor();
+      walk.closeCursor();
       super.close();
     }
   }

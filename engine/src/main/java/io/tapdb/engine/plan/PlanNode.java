@@ -35,6 +35,14 @@ public interface PlanNode {
     return false;
   }
 
+  /**
+   * A step that examines as much up to its end, and is quicker if it can be: it may only count the
+   * documents that this one reads. Its rows mean nothing.
+   */
+  default PlanNode counting() {
+    return this;
+  }
+
   /** Opens the step for execution. */
   Stage open(Reader reader);
 

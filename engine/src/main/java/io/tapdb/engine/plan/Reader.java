@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SeriesCursor;
+import io.tapdb.engine.store.Tables;
 import java.util.function.Supplier;
 
 /**
@@ -186,6 +187,14 @@ public class Reader implements AutoCloseable {
     number();
     checkIndex(table);
     return view.snapshot().idEntry(table, key, collection.recordTable());
+  }
+
+  /** Whether a row that was found in an earlier snapshot still has its key. */
+  boolean stillHas(Row row) {
+    byte[] entry = get(row.index.table(), row.key);
+    return entry != null
+        && (Tables.kind(row.index.table()) != Tables.POINT
+            || Tables.recordId(entry, 0) == row.recordId);
   }
 
   /** The entries of an index or of the records; to be given back by {@link #close(EntryCursor)}. */

@@ -32,6 +32,10 @@ public final class RecordIdSet {
     return bits[slot] != before;
   }
 
+  public boolean contains(long recordId) {
+    return (bits[slotOf(recordId >>> 6)] & 1L << (recordId & 63)) != 0;
+  }
+
   /** The slot that holds the block, or the free one for it. */
   private int slotOf(long block) {
     int mask = bits.length - 1;

@@ -85,6 +85,11 @@ public final class SortMerge implements PlanNode {
   }
 
   @Override
+  public PlanNode counting() {
+    return new Union(inputs).counting();
+  }
+
+  @Override
   public String summary() {
     return Union.summaryOf(inputs);
   }
@@ -151,7 +156,7 @@ public final class SortMerge implements PlanNode {
       if (head.input.next(head.row)) {
         head.key = node.keys.apply(head.row);
         head.snapshot = reader.number();
-        head.released = head.row.document != null && head.row.document.length() > MAX_HELD_BYTES;
+        head.released = node.filter != null && head.row.document.length() > MAX_HELD_BYTES;
         if (head.released) {
           head.row.document = null;
         }
@@ -177,9 +182,7 @@ public final class SortMerge implements PlanNode {
     /** A key from an earlier snapshot says nothing about its document unless it is still there. */
     private boolean isCurrent(Head head) {
       Row row = head.row;
-      return row.document != null
-          || head.snapshot == reader.number()
-          || reader.get(row.index.table(), row.key) != null;
+      return row.document != null || head.snapshot == reader.number() || reader.stillHas(row);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.document.sort.Sorter;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Sorts all rows. The output consists of documents without record ids.
@@ -35,6 +36,25 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
     return List.of(input);
   }
 
+  /** Has all rows of a stage added to a sorter, and returns its output. */
+  Rows sorted(Stage rows, Reader reader, BiConsumer<Row, Sorter> add) {
+    Sorter sorter =
+        new Sorter(
+            new Sorter.Settings(
+                pattern, limit, memory.bytes(), memory.spill(), reader.operation()));
+    try {
+      Row each = new Row();
+      while (rows.next(each)) {
+        add.accept(each, sorter);
+      }
+      rows.detach();
+      return sorter.sorted();
+    } catch (RuntimeException | StackOverflowError failed) {
+      sorter.close();
+      throw failed;
+    }
+  }
+
   @Override
   public Stage open(Reader reader) {
     return new Stage(this, List.of(input.open(reader))) {
@@ -43,7 +63,7 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
       @Override
       protected boolean advance(Row row) {
         if (sorted == null) {
-          sorted = sort();
+          sorted = sorted(input(), reader, (each, sorter) -> sorter.add(each.document));
         }
         Doc next = sorted.next();
         if (next == null) {
@@ -53,24 +73,6 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
         row.key = null;
         row.document = next;
         return true;
-      }
-
-      private Rows sort() {
-        Sorter sorter =
-            new Sorter(
-                new Sorter.Settings(
-                    pattern, limit, memory.bytes(), memory.spill(), reader.operation()));
-        try {
-          Row each = new Row();
-          while (input().next(each)) {
-            sorter.add(each.document);
-          }
-          input().detach();
-          return sorter.sorted();
-        } catch (RuntimeException | StackOverflowError failed) {
-          sorter.close();
-          throw failed;
-        }
       }
 
       @Override

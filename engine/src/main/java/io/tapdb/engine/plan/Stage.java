@@ -114,8 +114,8 @@ public abstract class Stage implements AutoCloseable {
 
   /** Tells an operation what this stage and those below it have examined since the last call. */
   public final void reportTo(Operation operation) {
-    long keys = keysExamined();
-    long documents = docsExamined();
+    long keys = Math.max(reportedKeys, keysExamined());
+    long documents = Math.max(reportedDocuments, docsExamined());
     operation.examined(keys - reportedKeys, documents - reportedDocuments);
     reportedKeys = keys;
     reportedDocuments = documents;

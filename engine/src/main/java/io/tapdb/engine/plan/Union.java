@@ -34,6 +34,11 @@ public record Union(List<PlanNode> inputs) implements PlanNode {
   }
 
   @Override
+  public PlanNode counting() {
+    return new Union(inputs.stream().map(PlanNode::counting).toList());
+  }
+
+  @Override
   public String summary() {
     return summaryOf(inputs);
   }

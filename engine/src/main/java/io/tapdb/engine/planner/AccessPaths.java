@@ -14,6 +14,7 @@ import io.tapdb.engine.plan.Reader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds the ways through indexes to the documents of a query, or of one branch of its filter. */
 final class AccessPaths {
@@ -21,6 +22,9 @@ final class AccessPaths {
 
   /** The cells that cover a region take as much memory as this many steps of a plan. */
   private static final int COVERING_STEPS = 8;
+
+  /** Up to this many documents are simply read by their ids. */
+  private static final int FEW_IDS = 40;
 
   private final PlanningScope scope;
   private final List<IndexEntry> indexes;
@@ -56,9 +60,13 @@ final class AccessPaths {
     return scope;
   }
 
-  /** The finder for one branch of an {@code $or}. */
-  AccessPaths branch(Predicates branch, SortPattern sort) {
-    QuerySpec spec = scope.spec().branch(Filters.and(branch.conditions()), sort);
+  /**
+   * The finder for one branch of an {@code $or}.
+   *
+   * @param whole whether it has to return whole documents
+   */
+  AccessPaths branch(Predicates branch, SortPattern sort, boolean whole) {
+    QuerySpec spec = scope.spec().branch(Filters.and(branch.conditions()), sort, whole);
     return new AccessPaths(scope.reader(), spec, branch, indexes, special, scope.memoryBytes());
   }
 
@@ -86,34 +94,62 @@ final class AccessPaths {
   Access byId() {
     List<Predicates.Predicate> on = scope.predicates().on(ID);
     IndexEntry index = scope.collection().idIndex();
-    if (on.size() != 1 || !on.getFirst().intervals().arePoints() || !indexes.contains(index)) {
+    Predicates.Predicate listed = null;
+    for (Predicates.Predicate each : on) {
+      if (each.intervals().arePoints()
+          && (listed == null
+              || each.intervals().list().size() < listed.intervals().list().size())) {
+        listed = each;
+      }
+    }
+    if (listed == null || !indexes.contains(index)) {
       return null;
     }
     if (!index.collation().equals(scope.spec().collation())
-        && on.getFirst().intervals().dependsOnCollation()) {
+        && listed.intervals().dependsOnCollation()) {
       return null;
     }
     List<Value> ids = new ArrayList<>();
-    for (Interval point : on.getFirst().intervals().list()) {
+    for (Interval point : listed.intervals().list()) {
       ids.add(point.low());
     }
-    if (scope.spec().sort() != null && ids.size() > 1) {
+    // of many ids, a scan of the keys may spare some documents
+    boolean spares =
+        on.size() > 1 || scope.spec().window().skip() > 0 || scope.spec().needsOnly(ID);
+    if (ids.size() > (scope.spec().sort() != null ? 1 : spares ? FEW_IDS : Integer.MAX_VALUE)) {
       return null;
     }
     List<Filter> left = new ArrayList<>(scope.conditions());
-    left.remove(on.getFirst().leaf());
+    if (listed.intervals().isExact()) {
+      left.remove(listed.source());
+    }
     Filter filter = left.isEmpty() ? null : Filters.and(left);
     return new Access(IndexEntry.ID_NAME, new IdLookup(index, ids, filter), true);
   }
 
+  /** Whether no other way can be much better than this one {@linkplain #byId by id}. */
+  static boolean needsNoRival(Access byId) {
+    IdLookup lookup = (IdLookup) byId.rows();
+    return lookup.ids().size() <= FEW_IDS || lookup.filter() == null;
+  }
+
   /** The uses of indexes that find all matching documents, the most promising first. */
   List<IndexAccess> complete() {
+    return uses(IndexChoice::hasAllMatches);
+  }
+
+  /** The same with those of sparse indexes that lack matching documents. */
+  List<IndexAccess> all() {
+    return uses(choice -> true);
+  }
+
+  private List<IndexAccess> uses(Predicate<IndexChoice> wanted) {
     List<IndexAccess> found = new ArrayList<>();
     for (IndexEntry index : scope.indexes()) {
       scope.countPass();
       for (IndexChoice choice : IndexChoice.of(index, scope)) {
         scope.reader().hold(choice.ownBoundsBytes());
-        if (choice.hasAllMatches()) {
+        if (wanted.test(choice)) {
           found.add(new IndexAccess(choice, scope));
         }
       }

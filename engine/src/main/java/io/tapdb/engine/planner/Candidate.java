@@ -1,17 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.engine.plan.Fetch;
+import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SortKeys;
+import io.tapdb.engine.plan.SortMemory;
+import io.tapdb.engine.plan.SortRows;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A whole plan that could answer a query.
  *
  * @param name its name in the plan cache
- * @param root all steps
- * @param rows the part below any sort, which can be tried for a short time
- * @param ordered whether it returns rows without waiting for a sort
+ * @param rows the part that finds the matching documents, which can be tried for a short time
+ * @param sort puts a sort on top of that; null if the rows need none
+ * @param fetchesLate whether the documents are read only after sort and skip
  */
-public record Candidate(String name, PlanNode root, PlanNode rows, boolean ordered) {
+public record Candidate(
+    String name, PlanNode rows, UnaryOperator<PlanNode> sort, boolean fetchesLate, Window window) {
+  /** The whole plan over a way of access. */
+  static Candidate of(Access access, QuerySpec spec, SortMemory memory) {
+    PlanNode rows =
+        MatchMetadata.over(access.rows(), spec.needed().metadata(), spec.filter(), spec.sort());
+    PlanNode keys = rows instanceof Fetch fetch ? fetch.withoutNeedless() : rows;
+    Window window = spec.window();
+    if (access.ordered()) {
+      return new Candidate(access.name(), keys, null, keys != rows, window);
+    }
+    Function<PlanNode, SortRows> sort =
+        input -> new SortRows(input, spec.sort(), spec.wanted(), memory);
+    SortKeys.Order byKeys =
+        keys != rows && !window.equals(Window.ALL)
+            ? SortKeys.Order.of(keys, spec.sort(), spec.collation())
+            : null;
+    return byKeys == null
+        ? new Candidate(access.name(), rows, sort::apply, false, window)
+        : new Candidate(
+            access.name(), keys, input -> new SortKeys(sort.apply(input), byKeys), true, window);
+  }
+
+  /** All steps. */
+  public PlanNode root() {
+    return window.over(inOrder(rows), fetchesLate);
+  }
+
+  /** Some of its rows in the order of the query. */
+  PlanNode inOrder(PlanNode some) {
+    return sort == null ? some : sort.apply(some);
+  }
+
+  /** Whether it returns rows without waiting for a sort. */
+  boolean ordered() {
+    return sort == null;
+  }
+
+  /** Whether it may end before it has found all matching documents. */
+  boolean endsEarly() {
+    return ordered() && window.limit() > 0;
+  }
+
   /** Whether it reads the whole collection. */
   public boolean isScan() {
     return name.equals(Planner.NATURAL);

@@ -3,10 +3,11 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.sort.SortPattern;
-import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.CoveredProjection;
 import io.tapdb.engine.plan.IndexScan;
+import io.tapdb.engine.plan.PlanNode;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Plans a query of which one document for each value of a field is enough, by jumping from value to
@@ -15,11 +16,20 @@ import java.util.List;
 final class DistinctAccess {
   private DistinctAccess() {}
 
-  /** The way through the first suitable of these uses of indexes, or null. */
-  static Access among(List<IndexAccess> uses, OnePerValue wanted) {
+  /**
+   * The way through the first suitable of these uses of indexes, or null.
+   *
+   * @param hasOtherWay whether something else than these narrows the query down
+   */
+  static Access among(List<IndexAccess> uses, OnePerValue wanted, boolean hasOtherWay) {
+    boolean anyBounded =
+        hasOtherWay
+            || uses.stream()
+                .anyMatch(use -> use.choice().isBounded() && use.choice().hasAllMatches());
     Access fetching = null;
     for (IndexAccess use : uses) {
-      Access access = through(use, wanted);
+      // to seek in each value of the first field may cost more than another index does
+      Access access = use.choice().isBounded() || !anyBounded ? through(use, wanted) : null;
       if (access != null && access.rows() instanceof CoveredProjection) {
         return access;
       }
@@ -30,15 +40,19 @@ final class DistinctAccess {
 
   private static Access through(IndexAccess use, OnePerValue wanted) {
     IndexChoice choice = use.choice();
-    int field = choice.fieldOf(wanted.path());
+    boolean elements = wanted.pick() == OnePerValue.Pick.EACH_ELEMENT;
+    int field = elements ? choice.distinctFieldOf(wanted.path()) : choice.fieldOf(wanted.path());
     boolean last = wanted.pick() == OnePerValue.Pick.LAST;
     // read backward, a value that comes twice would end with the wrong document
     boolean once = last && wanted.order() == null;
-    if (field < 0 || field > (once ? choice.constants() : choice.listed())) {
+    if (field < 0 || (once && field > choice.constants()) || !isBehindBounds(choice, field)) {
       return null;
     }
-    boolean elements = wanted.pick() == OnePerValue.Pick.EACH_ELEMENT;
-    if (choice.index().isMultikey(field) && !(elements && hasAllElements(choice, field))) {
+    // a document that a sparse index lacks has no value
+    if (!elements && !choice.hasAllMatches()) {
+      return null;
+    }
+    if (choice.index().isMultikey(field) && !(elements && choice.hasAllElements(field))) {
       return null;
     }
     SortPattern sort = use.scope().spec().sort();
@@ -49,23 +63,33 @@ final class DistinctAccess {
         wanted.order() == null
             ? choice.orderFor(sort, 0)
             : choice.orderFor(wanted.order(), field + 1);
-    if (order == 0 || choice.residual(use.scope()) != null) {
+    if (order == 0
+        || (last && sortsByArray(choice, wanted.order() == null ? sort : wanted.order()))
+        || !choice.residual(use.scope()).isEmpty()) {
       return null;
     }
     IndexScan scan =
-        new IndexScan(choice.index(), choice.bounds(), (order < 0) != last)
-            .distinct(new IndexScan.Distinct(field + 1, !elements));
-    return new Access(choice.name(), use.rows(scan), true);
+        new IndexScan(choice.index(), choice.bounds(), (order < 0) != last, null)
+            .distinct(new IndexScan.Distinct(field + 1, elements));
+    PlanNode rows =
+        choice.index().isMultikey(field)
+            ? CoveredProjection.ofElements(scan, field, use.scope().spec().needed())
+            : use.rows(scan, true);
+    return new Access(choice.name(), rows, true);
   }
 
-  /** Whether the bounds leave out no element of the arrays of a matching document. */
-  private static boolean hasAllElements(IndexChoice choice, int field) {
-    IndexEntry index = choice.index();
-    for (int i = 0; i < index.fields().size(); i++) {
-      if (index.isMultikey(i) && choice.bounds().fields().get(i) != null) {
-        return false;
-      }
-    }
-    return FieldBounds.firstNumber(index.fields().get(field).path()) < 0;
+  /** The opposite direction then gives another order than the reverse. */
+  private static boolean sortsByArray(IndexChoice choice, SortPattern sort) {
+    return sort != null
+        && sort.parts().stream()
+            .anyMatch(part -> choice.index().isMultikey(choice.fieldOf(part.path())));
+  }
+
+  /** Behind an open field or an array, there may be as many jumps as keys. */
+  private static boolean isBehindBounds(IndexChoice choice, int field) {
+    return field <= choice.listed()
+        || IntStream.range(0, field)
+            .allMatch(
+                i -> choice.bounds().fields().get(i) != null && !choice.index().isMultikey(i));
   }
 }

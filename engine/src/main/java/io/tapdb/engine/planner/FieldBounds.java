@@ -15,86 +15,154 @@ import io.tapdb.document.filter.PathFilter;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The bounds of each field of an index under the conditions of a query.
+ * The bounds of the fields of an index under the conditions of a query. Immutable.
  *
  * <p>In an array, different elements may meet different conditions, but each element has its own
- * key. So only one condition bounds a multikey field, and two fields that may share an array are
- * both bounded only by one {@code $elemMatch} on it.
+ * key. So the conditions on a multikey field are not intersected: each gives other bounds, unless
+ * one {@code $elemMatch} has them. For the same reason, two fields that may share an array are both
+ * bounded only by one {@code $elemMatch} on it.
  */
 final class FieldBounds {
   private final IndexEntry index;
   private final boolean sameCollation;
-  private final List<Intervals> fields = new ArrayList<>();
-  private final List<List<Predicates.Predicate>> used = new ArrayList<>();
-  private final List<Predicates.Predicate> inArrays = new ArrayList<>();
-  private long computed;
+  private final List<Field> fields;
 
+  /**
+   * The bounds of one field.
+   *
+   * @param keys null for any
+   * @param used the conditions that they come from
+   * @param flat whether no document has more than one array on its path
+   */
+  private record Field(Intervals keys, List<Predicates.Predicate> used, boolean flat) {}
+
+  /** Bounds for none of the fields so far. */
   FieldBounds(IndexEntry index, Collation ofQuery) {
-    this.sameCollation = index.collation().equals(ofQuery);
+    this(index, index.collation().equals(ofQuery), List.of());
+  }
+
+  private FieldBounds(IndexEntry index, boolean sameCollation, List<Field> fields) {
     this.index = index;
+    this.sameCollation = sameCollation;
+    this.fields = fields;
   }
 
-  /** Bounds the next field by those of its conditions that the index can use. */
-  void add(List<Predicates.Predicate> conditions) {
-    int number = fields.size();
-    List<Predicates.Predicate> chosen = new ArrayList<>(conditions);
-    chosen.removeIf(each -> !fits(each, number));
-    if (index.isMultikey(number) && !chosen.isEmpty()) {
-      chosen = List.of(Collections.min(chosen, Comparator.comparingInt(FieldBounds::looseness)));
-      inArrays.addAll(chosen);
+  /**
+   * Each of the bounds so far with each way to bound the next field, up to a number.
+   *
+   * @param flat whether no document has more than one array on the path of that field
+   */
+  static List<FieldBounds> extend(
+      List<FieldBounds> before, List<Predicates.Predicate> conditions, boolean flat, int max) {
+    List<FieldBounds> extended = new ArrayList<>(before.size());
+    for (int i = 0; i < before.size(); i++) {
+      FieldBounds each = before.get(i);
+      List<List<Predicates.Predicate>> groups = each.groups(conditions, flat);
+      int room = max - extended.size() - (before.size() - 1 - i);
+      for (List<Predicates.Predicate> group : groups.subList(0, Math.min(room, groups.size()))) {
+        extended.add(each.with(group, flat));
+      }
     }
-    List<Intervals> allowed = new ArrayList<>(chosen.size());
-    chosen.forEach(each -> allowed.add(each.intervals()));
+    return extended;
+  }
+
+  /** The sets of conditions that can bound the next field together, the most promising first. */
+  private List<List<Predicates.Predicate>> groups(
+      List<Predicates.Predicate> conditions, boolean flat) {
+    List<Predicates.Predicate> usable = new ArrayList<>(conditions);
+    usable.removeIf(each -> !fits(each, flat));
+    if (!index.isMultikey(fields.size()) || usable.size() < 2) {
+      return List.of(usable);
+    }
+    Map<Object, List<Predicates.Predicate>> groups = new LinkedHashMap<>();
+    for (Predicates.Predicate each : usable) {
+      Object key = isOfOneValue(each, flat) ? each.source() : groups.size();
+      groups.computeIfAbsent(key, any -> new ArrayList<>(1)).add(each);
+    }
+    return groups.values().stream()
+        .sorted(Comparator.comparingInt(FieldBounds::looseness))
+        .toList();
+  }
+
+  private static boolean isOfOneValue(Predicates.Predicate predicate, boolean flat) {
+    return flat && predicate.origin() == Predicates.Origin.ELEMENT;
+  }
+
+  private static int looseness(List<Predicates.Predicate> group) {
+    Intervals first = group.getFirst().intervals();
+    return first.arePoints() ? 0 : group.size() > 1 ? 1 : first.areOpen() ? 3 : 2;
+  }
+
+  private Intervals keysOf(Predicates.Predicate predicate, int field, boolean flat) {
+    return predicate.keys(index.isMultikey(field) && !isOfOneValue(predicate, flat));
+  }
+
+  private FieldBounds with(List<Predicates.Predicate> group, boolean flat) {
+    List<Intervals> allowed = new ArrayList<>(group.size());
+    group.forEach(each -> allowed.add(keysOf(each, fields.size(), flat)));
     Intervals shared = Intervals.sharedBy(allowed);
-    boolean hashed = index.fields().get(number).form() == IndexField.Form.HASH;
-    fields.add(hashed && shared != null ? hashes(shared) : shared);
-    used.add(chosen);
-    computed += shared != null && (hashed || chosen.size() > 1) ? shared.list().size() - 1 : 0;
+    boolean hashed = shared != null && isHashed(fields.size());
+    return with(new Field(hashed ? hashes(shared) : shared, group, flat));
   }
 
-  /** Bounds the next field without any condition; null leaves it open. */
-  void addGiven(Intervals intervals) {
-    fields.add(intervals);
-    used.add(List.of());
+  /** The same with the next field bounded without any condition; null leaves it open. */
+  FieldBounds withGiven(Intervals intervals) {
+    return with(new Field(intervals, List.of(), false));
   }
 
-  private boolean fits(Predicates.Predicate predicate, int field) {
-    if (!sameCollation && predicate.intervals().dependsOnCollation()) {
+  private FieldBounds with(Field next) {
+    List<Field> more = new ArrayList<>(fields.size() + 1);
+    more.addAll(fields);
+    more.add(next);
+    return new FieldBounds(index, sameCollation, more);
+  }
+
+  private boolean isHashed(int field) {
+    return index.fields().get(field).form() == IndexField.Form.HASH;
+  }
+
+  private boolean fits(Predicates.Predicate predicate, boolean flat) {
+    int field = fields.size();
+    Intervals keys = keysOf(predicate, field, flat);
+    boolean anyCollation = sameCollation || predicate.byBytes();
+    if (keys == null || (!anyCollation && keys.dependsOnCollation())) {
       return false;
     }
     if (predicate.origin() == Predicates.Origin.EXISTS) {
-      // only an index that leaves documents out narrows this down
-      return index.sparse() || index.isPartial();
+      // unless the index leaves documents out, this only lets a scan reach its later fields
+      return index.sparse() || index.isPartial() || (field == 0 && !index.isMultikey(0));
     }
-    if (index.fields().get(field).form() == IndexField.Form.HASH) {
-      return predicate.intervals().arePoints();
+    if (isHashed(field)) {
+      return keys.arePoints();
     }
-    return !index.isMultikey(field)
-        || (predicate.origin() != Predicates.Origin.SCALAR_EXPRESSION
-            && inArrays.stream().allMatch(other -> meetInOneKey(other, predicate)));
+    for (int i = 0; i < field && index.isMultikey(field); i++) {
+      Field other = fields.get(i);
+      if (index.isMultikey(i)
+          && !other.used().isEmpty()
+          && !meetInOneKey(other.used().getFirst(), predicate, flat && other.flat())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether a document that meets both conditions has a key that meets both. */
-  private static boolean meetInOneKey(Predicates.Predicate one, Predicates.Predicate other) {
+  private static boolean meetInOneKey(
+      Predicates.Predicate one, Predicates.Predicate other, boolean flat) {
     boolean sameElement =
         one.origin() == Predicates.Origin.ELEMENT
             && other.origin() == one.origin()
             && one.source() == other.source();
     int shared = sameElement ? ((PathFilter) one.source()).path().size() : 0;
-    return !one.path().part(shared).equals(other.path().part(shared));
-  }
-
-  private static int looseness(Predicates.Predicate predicate) {
-    if (predicate.origin() == Predicates.Origin.EXISTS) {
-      return 2;
-    }
-    return predicate.intervals().arePoints() ? 0 : 1;
+    return (sameElement && flat) || !one.path().part(shared).equals(other.path().part(shared));
   }
 
   private static Intervals hashes(Intervals values) {
@@ -108,17 +176,26 @@ final class FieldBounds {
 
   /** About how many intervals were computed for this index, and are not those of the query. */
   long computedIntervals() {
-    return Math.max(0, computed);
+    long computed = 0;
+    for (int i = 0; i < fields.size(); i++) {
+      Field field = fields.get(i);
+      if (field.keys() != null && (isHashed(i) || field.used().size() > 1)) {
+        computed += Math.max(0, field.keys().list().size() - 1);
+      }
+    }
+    return computed;
   }
 
   /** The allowed keys of each field, null for any. */
   List<Intervals> intervals() {
-    return fields;
+    List<Intervals> all = new ArrayList<>(fields.size());
+    fields.forEach(field -> all.add(field.keys()));
+    return all;
   }
 
   /** Whether the keys within the bounds of a field compare as the query compares their values. */
   boolean compareAlike(int field) {
-    Intervals bounds = fields.get(field);
+    Intervals bounds = fields.get(field).keys();
     return sameCollation
         || (bounds != null
             && Stream.of(BsonTypes.STRING, BsonTypes.DOCUMENT, BsonTypes.ARRAY)
@@ -134,34 +211,33 @@ final class FieldBounds {
 
   /** The conditions that bound a field. */
   List<Predicates.Predicate> of(int field) {
-    return used.get(field);
+    return fields.get(field).used();
   }
 
-  /** Whether a key within the bounds of the field proves this condition on it. */
-  boolean prove(Predicates.Predicate predicate, int field) {
-    if (predicate.leaf() == null || index.fields().get(field).form() != IndexField.Form.VALUE) {
-      return false;
+  /** Adds the conjuncts that a key within the bounds proves. */
+  void addProven(Set<Filter> proven) {
+    for (int i = 0; i < fields.size(); i++) {
+      for (Predicates.Predicate each : of(i)) {
+        if (index.fields().get(i).form() == IndexField.Form.VALUE
+            && keysOf(each, i, fields.get(i).flat()).isExact()) {
+          proven.add(each.source());
+        }
+      }
     }
-    // arrays bring keys of null and undefined that stand for no value
-    return !index.isMultikey(field)
-        || (!((PathFilter) predicate.leaf()).isNegated()
-            && !admitsMissing(predicate.intervals())
-            && firstNumber(predicate.path()) < 0);
   }
 
   /** Whether a document without any of the fields could be within the bounds. */
   boolean admitMissing() {
-    return used.stream().flatMap(List::stream).allMatch(FieldBounds::admitsMissing);
-  }
-
-  private static boolean admitsMissing(Predicates.Predicate predicate) {
-    return predicate.origin() == Predicates.Origin.EXISTS
-        ? firstNumber(predicate.path()) >= 0
-        : admitsMissing(predicate.intervals());
-  }
-
-  private static boolean admitsMissing(Intervals intervals) {
-    return intervals.contains(Value.NULL) || intervals.contains(Value.UNDEFINED);
+    for (int i = 0; i < fields.size(); i++) {
+      for (Predicates.Predicate each : of(i)) {
+        if (each.origin() == Predicates.Origin.EXISTS
+            ? firstNumber(each.path()) < 0
+            : !keysOf(each, i, fields.get(i).flat()).contains(Value.NULL)) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** The first part of a path that could be a position in an array, or -1. */

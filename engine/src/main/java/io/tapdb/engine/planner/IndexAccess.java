@@ -3,6 +3,7 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -10,6 +11,7 @@ import io.tapdb.engine.plan.CoveredProjection;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.IndexBounds;
 import io.tapdb.engine.plan.IndexScan;
+import io.tapdb.engine.plan.KeyFilter;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.SortMerge;
 import java.util.ArrayList;
@@ -28,23 +30,49 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
   Access access() {
     scope.countPass();
     scope.holdSteps(1);
+    Tests tests = tests();
     int order = choice.orderFor(scope.spec().sort(), 0);
     int split = order == 0 ? split() : 0;
     PlanNode keys =
-        split > 0 ? merged(split) : new IndexScan(choice.index(), choice.bounds(), order < 0);
-    return new Access(choice.name(), rows(keys), order != 0 || split > 0);
+        split > 0
+            ? merged(split, tests.ofKeys())
+            : new IndexScan(choice.index(), choice.bounds(), order < 0, tests.ofKeys());
+    boolean ordered = order != 0 || split > 0;
+    PlanNode rows =
+        tests.ofDocuments() == null ? rows(keys, ordered) : new Fetch(keys, tests.ofDocuments());
+    return new Access(choice.name(), rows, ordered, choice.isNarrow());
   }
 
-  /** The rows with as much of their documents as the query needs, tested by what is left. */
-  PlanNode rows(PlanNode keys) {
-    Filter left = choice.residual(scope);
-    Dependencies needed = scope.spec().needed();
-    if (left == null && scope.spec().needsNoFields()) {
-      boolean oneRange = choice.bounds().isOneRange() && scope.spec().sort() == null;
-      return oneRange && keys instanceof IndexScan scan ? scan.counted() : keys;
+  /** Where the conditions are tested that the bounds do not prove; null for none. */
+  private record Tests(KeyFilter ofKeys, Filter ofDocuments) {}
+
+  private Tests tests() {
+    List<Filter> left = choice.residual(scope);
+    KeyFilter all = left.isEmpty() ? null : KeyFilter.of(choice.index(), Filters.and(left));
+    if (all != null || left.size() < 2) {
+      return new Tests(all, all == null && !left.isEmpty() ? left.getFirst() : null);
     }
-    PlanNode covered = CoveredProjection.over(keys, choice.index(), left, needed);
-    return covered == null ? new Fetch(keys, left) : covered;
+    List<Filter> ofKeys = new ArrayList<>();
+    List<Filter> ofDocuments = new ArrayList<>();
+    for (Filter each : left) {
+      scope.meter().step();
+      boolean early = Filters.cannotFail(each) && KeyFilter.of(choice.index(), each) != null;
+      (early ? ofKeys : ofDocuments).add(each);
+    }
+    KeyFilter some = ofKeys.isEmpty() ? null : KeyFilter.of(choice.index(), Filters.and(ofKeys));
+    return new Tests(some, Filters.and(some == null ? left : ofDocuments));
+  }
+
+  /** Matching keys with as much of their documents as the query needs. */
+  PlanNode rows(PlanNode keys, boolean ordered) {
+    QuerySpec spec = scope.spec();
+    Dependencies needed =
+        ordered && spec.needed().metadata().isEmpty() ? spec.consumer().reads() : spec.needed();
+    if (!needed.isWhole() && needed.paths().isEmpty()) {
+      return keys instanceof IndexScan scan && spec.sort() == null ? scan.counted() : keys;
+    }
+    PlanNode covered = CoveredProjection.over(keys, choice.index(), needed);
+    return covered == null ? new Fetch(keys, null) : covered;
   }
 
   /** The number of leading fields whose values, scanned one by one, each give the order; or 0. */
@@ -62,7 +90,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     return 0;
   }
 
-  private PlanNode merged(int split) {
+  private PlanNode merged(int split, KeyFilter filter) {
     IndexEntry index = choice.index();
     boolean backward = choice.orderFor(scope.spec().sort(), split) < 0;
     List<List<Intervals>> combinations = List.of(choice.bounds().fields());
@@ -72,7 +100,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     scope.holdSteps(combinations.size());
     List<PlanNode> scans = new ArrayList<>();
     combinations.forEach(
-        each -> scans.add(new IndexScan(index, new IndexBounds(index, each), backward)));
+        each -> scans.add(new IndexScan(index, new IndexBounds(index, each), backward, filter)));
     return SortMerge.ofScans(
         scans, scope.spec().sort(), index.fields().subList(0, split), backward);
   }

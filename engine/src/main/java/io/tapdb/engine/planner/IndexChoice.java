@@ -7,7 +7,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
-import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.HashedKind;
@@ -22,7 +22,9 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -54,14 +56,37 @@ final class IndexChoice {
   /** The ways to use an index, bounded or not; none for the kinds that have their own planners. */
   static List<IndexChoice> of(IndexEntry index, PlanningScope scope) {
     if (index.definition().keys() instanceof WildcardKeys keys) {
-      return new WildcardChoices(index, keys, scope.predicates(), scope.spec().collation()).all();
+      return new WildcardChoices(index, keys, scope).all();
     }
     if (!hasOneKeyPerValue(index)) {
       return List.of();
     }
-    FieldBounds fields = new FieldBounds(index, scope.spec().collation());
-    index.fields().forEach(field -> fields.add(scope.predicates().on(field.path())));
-    return List.of(new IndexChoice(index.name(), index, fields));
+    List<IndexChoice> choices = new ArrayList<>(1);
+    for (FieldBounds each : boundsOf(index, scope, field -> true)) {
+      String name = choices.isEmpty() ? index.name() : index.name() + " " + choices.size();
+      choices.add(new IndexChoice(name, index, each));
+    }
+    SortPattern sort = scope.spec().sort();
+    if (sort != null && index.isMultikey() && choices.getFirst().orderFor(sort, 0) == 0) {
+      // only with all its keys does a document come at the place of its least element
+      FieldBounds open = boundsOf(index, scope, field -> !index.isMultikey(field)).getFirst();
+      IndexChoice sorting = new IndexChoice(index.name() + " sorting", index, open);
+      if (sorting.orderFor(sort, 0) != 0) {
+        choices.add(sorting);
+      }
+    }
+    return choices;
+  }
+
+  private static List<FieldBounds> boundsOf(
+      IndexEntry index, PlanningScope scope, IntPredicate bounded) {
+    List<FieldBounds> all = List.of(new FieldBounds(index, scope.spec().collation()));
+    for (int i = 0; i < index.fields().size(); i++) {
+      List<Predicates.Predicate> on =
+          bounded.test(i) ? scope.conditionsFor(index, index.fields().get(i).path()) : List.of();
+      all = FieldBounds.extend(all, on, !index.mayNestArrays(i), scope.maxChoices());
+    }
+    return all;
   }
 
   /** A way to use an index however much it reads; null if a wildcard index has none. */
@@ -72,7 +97,7 @@ final class IndexChoice {
     }
     Collation collation = scope.spec().collation();
     if (index.definition().keys() instanceof WildcardKeys keys) {
-      return new WildcardChoices(index, keys, scope.predicates(), collation).byPresence();
+      return new WildcardChoices(index, keys, scope).byPresence();
     }
     // as with arrays, a document may have many keys, which give neither its values nor an order
     IndexEntry seen = index.seenAs(index.fields(), -1L);
@@ -97,7 +122,9 @@ final class IndexChoice {
 
   private static FieldBounds unbounded(IndexEntry index, Collation collation) {
     FieldBounds open = new FieldBounds(index, collation);
-    index.fields().forEach(field -> open.addGiven(null));
+    for (int i = 0; i < index.fields().size(); i++) {
+      open = open.withGiven(null);
+    }
     return open;
   }
 
@@ -123,10 +150,26 @@ final class IndexChoice {
     return bounds.fields().getFirst() != null;
   }
 
+  /** Whether a condition bounds any field, so that a scan can seek. */
+  boolean hasConditions() {
+    return bounds.fields().stream().anyMatch(Objects::nonNull);
+  }
+
+  /** Whether the first condition names values or a range, where a negation only leaves some out. */
+  boolean isNarrow() {
+    for (int i = 0; i < index.fields().size() && bounds.fields().get(i) != null; i++) {
+      if (!fields.of(i).isEmpty()) {
+        boolean isPart = (index.sparse() || index.isPartial()) && !index.isMultikey();
+        return isPart || !bounds.fields().get(i).areOpen();
+      }
+    }
+    return false;
+  }
+
   /** Whether one of these conjuncts narrows down the keys that are read. */
   boolean isBoundedBy(List<Filter> conditions) {
     Set<Filter> wanted = new HashSet<>(conditions);
-    return IntStream.range(0, bounds.bounded())
+    return IntStream.range(0, index.fields().size())
         .anyMatch(i -> fields.of(i).stream().anyMatch(each -> wanted.contains(each.source())));
   }
 
@@ -142,7 +185,10 @@ final class IndexChoice {
   /** The number of leading fields that are bounded by lists of values. */
   int listed() {
     int count = 0;
-    while (count < bounds.bounded() && bounds.fields().get(count).arePoints()) {
+    for (Intervals field : bounds.fields()) {
+      if (field == null || !field.arePoints()) {
+        break;
+      }
       count++;
     }
     return count;
@@ -152,8 +198,12 @@ final class IndexChoice {
   int rank() {
     boolean wholeKey = index.unique() && constants() == index.fields().size();
     int rank = wholeKey ? -1000 : 0;
-    for (int i = 0; i < bounds.bounded(); i++) {
-      rank -= fields.of(i).isEmpty() ? 0 : i < constants() ? 15 : 10;
+    int listed = listed();
+    for (int i = 0; i < index.fields().size(); i++) {
+      if (!fields.of(i).isEmpty()) {
+        boolean seeks = i <= listed && !bounds.fields().get(i).areOpen();
+        rank -= i < constants() ? 15 : seeks ? 10 : 2;
+      }
     }
     return rank;
   }
@@ -163,22 +213,14 @@ final class IndexChoice {
     return !index.sparse() || !fields.admitMissing();
   }
 
-  /**
-   * The conjunction of the conditions that neither the ranges nor the index prove; null if none.
-   */
-  Filter residual(PlanningScope scope) {
+  /** The conjuncts that neither the bounds nor the index prove. */
+  List<Filter> residual(PlanningScope scope) {
     Set<Filter> proven = Collections.newSetFromMap(new IdentityHashMap<>(4));
-    for (int i = 0; i < bounds.bounded(); i++) {
-      for (Predicates.Predicate predicate : fields.of(i)) {
-        if (fields.prove(predicate, i)) {
-          proven.add(predicate.leaf());
-        }
-      }
-    }
+    fields.addProven(proven);
     List<Filter> left = new ArrayList<>(scope.conditions());
-    WorkMeter meter = scope.reader().operation().meter();
+    WorkMeter meter = scope.meter();
     left.removeIf(each -> proven.contains(each) || fields.isImplied(each, meter));
-    return left.isEmpty() ? null : Filters.and(left);
+    return left;
   }
 
   /**
@@ -217,17 +259,32 @@ final class IndexChoice {
   /** The field whose keys are the sort keys of that path, or -1. */
   int sortable(FieldPath path) {
     int field = fieldOf(path);
-    return field >= 0 && index.isMultikey(field) ? -1 : field;
+    if (field < 0 || !index.isMultikey(field)) {
+      return field;
+    }
+    return hasOneKeyPerValue(index) && !index.sparse() && hasAllElements(field) ? field : -1;
+  }
+
+  /** Whether the bounds leave out no element of the arrays of a matching document. */
+  boolean hasAllElements(int field) {
+    for (int i = 0; i < index.fields().size(); i++) {
+      if (index.isMultikey(i) && bounds.fields().get(i) != null) {
+        return false;
+      }
+    }
+    return bounds.given() == null && FieldBounds.firstNumber(index.fields().get(field).path()) < 0;
+  }
+
+  /**
+   * The field in which equal keys at that path stand for values that the query finds equal; or -1.
+   */
+  int distinctFieldOf(FieldPath path) {
+    return index.collation().isSimple() ? IndexField.holding(path, index.fields()) : fieldOf(path);
   }
 
   /** The field that holds the values at that path, and compares them as the query does; or -1. */
   int fieldOf(FieldPath path) {
-    for (int i = 0; i < index.fields().size(); i++) {
-      IndexField field = index.fields().get(i);
-      if (field.form() == IndexField.Form.VALUE && field.path().text().equals(path.text())) {
-        return fields.compareAlike(i) ? i : -1;
-      }
-    }
-    return -1;
+    int field = IndexField.holding(path, index.fields());
+    return field >= 0 && fields.compareAlike(field) ? field : -1;
   }
 }

@@ -13,7 +13,6 @@ import io.tapdb.engine.plan.SortMerge;
 import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Plans an {@code $or} with an index for each branch. The conditions next to it are pushed into
@@ -22,10 +21,10 @@ import java.util.function.Function;
  */
 final class OrAccess {
   /** How many {@code $or} of one conjunction are planned. */
-  private static final int MAX_ORS = 3;
+  private static final int MAX_ORS = 6;
 
-  /** How many plans one gets: the first takes the best way of each branch, the next the second. */
-  private static final int MAX_VARIANTS = 3;
+  /** How many ways through ordinary indexes a branch gets. */
+  private static final int MAX_WAYS = 6;
 
   /** A merge keeps a cursor open for each scan below it. */
   private static final int MAX_MERGED = 200;
@@ -91,11 +90,9 @@ final class OrAccess {
             : paths.scope().conditions().stream().filter(each -> each != or).toList();
     SortPattern sort = paths.scope().spec().sort();
     if (sort != null && or.children().size() <= MAX_MERGED) {
-      addVariants(
-          name + " merged", branches(or, pushed, sort), rows -> tested(merge(rows), beside), true);
+      addMerge(name + " merged", branches(or, pushed, sort), beside);
     }
-    addVariants(
-        name, branches(or, pushed, null), rows -> tested(union(rows), beside), sort == null);
+    addUnion(name, branches(or, pushed, null), beside);
     if (required && found.isEmpty()) {
       throw new TapdbException(
           ErrorCode.NO_QUERY_EXECUTION_PLANS,
@@ -107,9 +104,9 @@ final class OrAccess {
   private List<List<Access>> branches(Filter or, boolean pushed, SortPattern sort) {
     List<List<Access>> branches = new ArrayList<>();
     for (Filter branch : or.children()) {
-      Predicates own = new Predicates(branch);
+      Predicates own = new Predicates(branch, paths.scope().meter());
       Predicates all = pushed ? new Predicates(own, paths.scope().predicates(), or) : own;
-      List<Access> ways = new ArrayList<>(ways(paths.branch(all, sort), own.conditions()));
+      List<Access> ways = new ArrayList<>(ways(paths.branch(all, sort, !pushed), own.conditions()));
       ways.removeIf(way -> !way.ordered());
       if (ways.isEmpty()) {
         return List.of();
@@ -132,14 +129,16 @@ final class OrAccess {
     Access byId = branch.byId();
     if (byId != null) {
       branch.scope().holdSteps(1);
-      return List.of(byId);
+      if (AccessPaths.needsNoRival(byId)) {
+        return List.of(byId);
+      }
     }
     for (IndexAccess access : branch.complete()) {
       IndexChoice choice = access.choice();
       boolean narrows =
-          choice.isBoundedBy(own) || (choice.isBounded() && choice.index().isPartial());
+          choice.isBounded() && (choice.isBoundedBy(own) || choice.index().isPartial());
       // further ways would be part of no plan
-      if (narrows && ways.size() < MAX_VARIANTS && access.isOrdered()) {
+      if (narrows && ways.size() < MAX_WAYS && access.isOrdered()) {
         ways.add(access.access());
       }
     }
@@ -148,44 +147,68 @@ final class OrAccess {
     return ways;
   }
 
-  private void addVariants(
-      String name,
-      List<List<Access>> branches,
-      Function<List<PlanNode>, PlanNode> join,
-      boolean ordered) {
-    int variants = Math.min(MAX_VARIANTS, branches.stream().mapToInt(List::size).max().orElse(0));
-    for (int variant = 0; variant < variants; variant++) {
-      List<PlanNode> rows = new ArrayList<>();
-      for (List<Access> ways : branches) {
-        rows.add(ways.get(Math.min(variant, ways.size() - 1)).rows());
-      }
-      boolean merged = ordered && paths.scope().spec().sort() != null;
-      if (!merged || scans(rows) <= MAX_MERGED) {
-        found.add(new Access(name + " " + variant, join.apply(rows), ordered));
-      }
+  private void addMerge(String name, List<List<Access>> branches, List<Filter> beside) {
+    int scans = 0;
+    for (List<Access> ways : branches) {
+      scans += ways.stream().mapToInt(way -> scans(way.rows())).max().orElseThrow();
+    }
+    if (!branches.isEmpty() && scans <= MAX_MERGED) {
+      QuerySpec spec = paths.scope().spec();
+      List<PlanNode> inputs = branches.stream().map(ways -> best(ways, true)).toList();
+      PlanNode merge = SortMerge.ofDocuments(inputs, spec.sort(), spec.filter());
+      found.add(new Access(name, tested(merge, beside), true, areNarrow(branches)));
     }
   }
 
-  private static int scans(List<PlanNode> steps) {
-    return steps.stream().mapToInt(each -> Math.max(1, scans(each.inputs()))).sum();
+  private static int scans(PlanNode step) {
+    return step instanceof CheapestWay
+        ? 1
+        : Math.max(1, step.inputs().stream().mapToInt(OrAccess::scans).sum());
+  }
+
+  /** Where the keys of a branch suffice, duplicates are dropped before documents are read. */
+  private void addUnion(String name, List<List<Access>> branches, List<Filter> beside) {
+    if (branches.isEmpty()) {
+      return;
+    }
+    QuerySpec spec = paths.scope().spec();
+    List<PlanNode> inputs = new ArrayList<>();
+    branches.forEach(ways -> inputs.add(best(ways, false)));
+    PlanNode union = new Union(SharedScans.of(inputs, paths.scope().meter()));
+    boolean lacksDocuments =
+        !spec.needsNoFields()
+            && branches.stream()
+                .flatMap(List::stream)
+                .anyMatch(way -> withoutNeedlessFetch(way) != way.rows());
+    PlanNode rows =
+        lacksDocuments && beside.isEmpty() ? new Fetch(union, null) : tested(union, beside);
+    found.add(new Access(name, rows, spec.sort() == null, areNarrow(branches)));
+  }
+
+  private static PlanNode withoutNeedlessFetch(Access way) {
+    return way.rows() instanceof Fetch fetch ? fetch.withoutNeedless() : way.rows();
+  }
+
+  /** The step for a branch of a merge, which returns documents, or for one of a union. */
+  private PlanNode best(List<Access> ways, boolean merged) {
+    QuerySpec spec = paths.scope().spec();
+    // the rows of a union are all sorted, however few are returned
+    Window window = new Window(0, merged || spec.sort() == null ? spec.wanted() : 0);
+    List<Candidate> rivals = new ArrayList<>();
+    for (Access way : ways) {
+      PlanNode rows = merged ? way.rows() : withoutNeedlessFetch(way);
+      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window));
+    }
+    return rivals.size() == 1
+        ? rivals.getFirst().rows()
+        : new CheapestWay(rivals, paths.scope().reader());
+  }
+
+  private static boolean areNarrow(List<List<Access>> branches) {
+    return branches.stream().allMatch(ways -> ways.stream().anyMatch(Access::narrow));
   }
 
   private static PlanNode tested(PlanNode rows, List<Filter> conditions) {
     return conditions.isEmpty() ? rows : new Fetch(rows, Filters.and(conditions));
-  }
-
-  private PlanNode merge(List<PlanNode> branches) {
-    QuerySpec spec = paths.scope().spec();
-    return SortMerge.ofDocuments(branches, spec.sort(), spec.filter());
-  }
-
-  /** Where the keys of a branch suffice, duplicates are dropped before documents are read. */
-  private PlanNode union(List<PlanNode> branches) {
-    List<PlanNode> inputs =
-        branches.stream()
-            .map(each -> each instanceof Fetch fetch ? fetch.withoutNeedless() : each)
-            .toList();
-    boolean fetched = inputs.equals(branches) || paths.scope().spec().needsNoFields();
-    return fetched ? new Union(inputs) : new Fetch(new Union(inputs), null);
   }
 }

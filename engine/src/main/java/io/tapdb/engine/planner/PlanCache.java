@@ -30,10 +30,12 @@ public final class PlanCache {
    * @param name of the winner
    * @param rivals the names of all candidates
    * @param works the keys that the winner examined for its first results
+   * @param wins how many later trials it has won in a row
    * @param outline the winner as shown by {@code $planCacheStats}
    * @param filtered whether an index filter has restricted the candidates
    */
-  public record Entry(String name, List<String> rivals, long works, Doc outline, boolean filtered) {
+  public record Entry(
+      String name, List<String> rivals, long works, long wins, Doc outline, boolean filtered) {
     private int bytes() {
       return outline.length() + rivals.stream().mapToInt(each -> 48 + each.length()).sum();
     }

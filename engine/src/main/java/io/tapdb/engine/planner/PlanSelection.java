@@ -10,24 +10,28 @@ import java.util.List;
 
 /** Chooses among the candidate plans of one query: by the cache, or by a trial. */
 public final class PlanSelection {
-  /** A cached plan has turned bad when it needs this many times the work of its trial. */
-  private static final int TOLERANCE = 10;
+  /** So many keys that give no result are not worth a new trial. */
+  private static final int NEGLIGIBLE = 32;
 
-  /** Less work than this is not worth a new trial. */
-  private static final int NEGLIGIBLE = 500;
+  /** A cached plan that has won so many new trials in a row may waste what it usually does. */
+  private static final int TRUSTED = 8;
 
   private final PlanCache cache;
   private final CollectionEntry collection;
   private final String shape;
   private final List<Candidate> candidates;
   private final PlanTrial trial;
+  private final boolean sorted;
   private final boolean filtered;
+
+  /** The entry with which the running plan began; null if there is none yet. */
+  private PlanCache.Entry known;
 
   /**
    * Prepares the choice.
    *
    * @param shape the same for all queries that can share a plan
-   * @param wanted the number of results that the query needs, 0 for all
+   * @param sorted whether the query asks for an order
    * @param filtered whether an index filter has restricted the candidates
    */
   public PlanSelection(
@@ -35,47 +39,58 @@ public final class PlanSelection {
       CollectionEntry collection,
       String shape,
       List<Candidate> candidates,
-      long wanted,
+      boolean sorted,
       boolean filtered) {
     this.filtered = filtered;
     this.cache = cache;
     this.collection = collection;
     this.shape = shape;
     this.candidates = candidates;
-    this.trial = new PlanTrial(candidates, wanted);
+    this.sorted = sorted;
+    this.trial = new PlanTrial(candidates, false);
+    PlanCache.Entry entry = cache.get(collection, shape);
+    // other constants may admit other indexes, partial ones for example: that takes a new trial
+    this.known = entry != null && entry.rivals().equals(names()) ? entry : null;
   }
 
   /**
-   * The plan to run once. One from the cache is watched, and replaced if it turns out badly.
+   * The plan to run once. It is watched, and replaced if it turns out badly.
    *
    * @param reader lends its snapshot for a trial
    */
   public QueryPlan toRun(Reader reader) {
-    PlanCache.Entry known = known();
     if (known == null) {
-      return byTrial(reader);
+      PlanTrial.Outcome best = remembered(reader);
+      return best.progress() == PlanTrial.Progress.FINISHED
+          ? QueryPlan.of(best.candidate())
+          : watched(
+              best.candidate(), Math.max(NEGLIGIBLE, best.examined() - best.results()), false);
     }
-    Candidate cached =
-        candidates.stream()
-            .filter(each -> each.name().equals(known.name()))
-            .findFirst()
-            .orElseThrow();
-    long budget = Math.max(NEGLIGIBLE, TOLERANCE * known.works());
-    return new QueryPlan(
-        new CachedPlan(cached, budget, trial.enough(cached), this), List.of(), List.of(), true);
+    Candidate cached = candidates.get(known.rivals().indexOf(known.name()));
+    long usual = known.wins() < TRUSTED ? 0 : PlanTrial.GROWTH * known.works();
+    return watched(cached, Math.max(NEGLIGIBLE, usual), true);
   }
 
-  /** The winner of a new trial, which is cached. */
+  private QueryPlan watched(Candidate first, long tolerated, boolean cached) {
+    PlanNode inOrder = new WatchedPlan(first, tolerated, cached, sorted, this);
+    boolean fetches = candidates.stream().anyMatch(Candidate::fetchesLate);
+    return new QueryPlan(first.window().over(inOrder, fetches), List.of(), List.of(), cached);
+  }
+
+  /** The winner of a new trial, which is cached and not watched. */
   public QueryPlan byTrial(Reader reader) {
-    PlanTrial.Outcome best = trial.run(reader).getFirst();
-    remember(best.candidate(), best.examined());
-    return QueryPlan.of(best.candidate());
+    return QueryPlan.of(remembered(reader).candidate());
+  }
+
+  private PlanTrial.Outcome remembered(Reader reader) {
+    PlanTrial.Outcome best = trial.begin(reader, null).getFirst();
+    known = remember(best.candidate(), best.examined(), 0);
+    return best;
   }
 
   /** The winner of a new trial, with its rivals and what each did; it is not cached. */
   public QueryPlan toExplain(Reader reader) {
-    PlanCache.Entry known = known();
-    List<PlanTrial.Outcome> outcomes = trial.run(reader);
+    List<PlanTrial.Outcome> outcomes = new PlanTrial(candidates, true).foresee(reader);
     Candidate winner = outcomes.getFirst().candidate();
     return new QueryPlan(
         winner.root(),
@@ -84,33 +99,34 @@ public final class PlanSelection {
         known != null && known.name().equals(winner.name()));
   }
 
-  /** Other constants may admit other indexes, partial ones for example: that takes a new trial. */
-  private PlanCache.Entry known() {
-    PlanCache.Entry known = cache.get(collection, shape);
-    return known != null && known.rivals().equals(names()) ? known : null;
-  }
-
   private List<String> names() {
     return candidates.stream().map(Candidate::name).toList();
   }
 
-  /**
-   * The best plan after the cached one has used up its budget. If none gets anywhere in the trial,
-   * that one stays, and may do more work before it is doubted again.
-   */
-  Candidate retry(Reader reader, Candidate cached, long budget) {
-    PlanTrial.Outcome best = trial.run(reader).getFirst();
-    boolean decided = best.progress() != PlanTrial.Progress.NONE;
-    Candidate winner = decided ? best.candidate() : cached;
-    remember(winner, decided ? best.examined() : Math.max(budget, best.examined()));
-    return winner;
+  PlanTrial trial() {
+    return trial;
   }
 
-  private void remember(Candidate winner, long works) {
-    cache.put(
-        collection,
-        shape,
-        new PlanCache.Entry(winner.name(), names(), works, outline(winner.rows()), filtered));
+  /**
+   * Notes the result of a trial of a running query. One unusual query does not make the plan's
+   * usual work much larger.
+   *
+   * @param stays whether the winner is the plan that was running
+   */
+  void retried(Candidate winner, long works, boolean stays) {
+    if (stays) {
+      remember(winner, Math.min(works, 2 * known.works() + NEGLIGIBLE), known.wins() + 1);
+    } else {
+      known = remember(winner, works, 0);
+    }
+  }
+
+  private PlanCache.Entry remember(Candidate winner, long works, long wins) {
+    Doc outline = outline(winner.rows());
+    PlanCache.Entry entry =
+        new PlanCache.Entry(winner.name(), names(), works, wins, outline, filtered);
+    cache.put(collection, shape, entry);
+    return entry;
   }
 
   /** The step at which a plan begins or branches, without the constants of the query. */

@@ -10,12 +10,28 @@ import java.util.List;
 /**
  * Tries several plans, each with the same budget of keys to examine, and chooses the best. A plan
  * that finishes the query beats one that fills a first batch, and that beats one which does
- * neither; among equals the least work for each result wins. While none gets that far, the trial is
- * repeated with a larger budget.
+ * neither; among equals the least work wins. While none gets that far, the budget grows.
+ *
+ * <p>A plan that has to find all matching documents does not read them to find out what that costs:
+ * its keys tell.
  */
 final class PlanTrial {
-  private static final List<Long> BUDGETS = List.of(250L, 2_000L, 16_000L);
+  /** Each budget is so many times the one before. */
+  static final int GROWTH = 4;
+
+  private static final long FIRST_BUDGET = 250;
+  private static final long LAST_BUDGET = 16_000;
+
+  /** The same for the ways of one branch of an {@code $or}, which no cache keeps. */
+  private static final long FIRST_BUDGET_OF_BRANCH = 16;
+
   private static final int FIRST_BATCH = 101;
+
+  /** What a sort, a scan of the collection or a change of plans adds to the cost. */
+  private static final double HANDICAP = 1.25;
+
+  /** The cost of a document, in keys. */
+  private static final double DOCUMENT = 1.5;
 
   /** How far a plan got, from worst to best. */
   enum Progress {
@@ -27,73 +43,143 @@ final class PlanTrial {
   /**
    * The trial of one plan.
    *
+   * @param results the rows that it found; 0 if it only counted
    * @param examined the keys that it read
+   * @param cost the lower, the better
    * @param stage what is left of it: closed, with its statistics
    */
-  record Outcome(Candidate candidate, Progress progress, long results, long examined, Stage stage) {
-    /** The lower, the better; avoiding a sort decides between equals. */
-    double cost() {
-      double work = 1.0 + stage.keysExamined() + stage.docsExamined();
-      double cost = progress == Progress.NONE ? work / (results + 1) : work;
-      return candidate.ordered() ? cost * 0.99 : cost;
+  record Outcome(
+      Candidate candidate,
+      Progress progress,
+      long results,
+      long examined,
+      double cost,
+      Stage stage) {
+    /** The cost of what it has examined. */
+    double spent() {
+      return stage.keysExamined() + DOCUMENT * stage.docsExamined();
+    }
+
+    boolean isDecided() {
+      return progress != Progress.NONE;
     }
 
     /** Earlier candidates are likely to be better, so a later one has to be ahead. */
     boolean beats(Outcome earlier) {
       int order = progress.compareTo(earlier.progress);
-      boolean blind = progress == Progress.NONE && results + earlier.results == 0;
-      return order == 0 ? !blind && cost() < earlier.cost() : order > 0;
+      boolean blind = !isDecided() && results + earlier.results == 0;
+      return order == 0 ? !blind && cost < earlier.cost : order > 0;
     }
   }
 
   private final List<Candidate> candidates;
-  private final long wanted;
   private final boolean anyOrdered;
+  private final boolean readsDocuments;
 
   /**
    * Prepares a trial.
    *
-   * @param wanted the number of results that the query needs, 0 for all
+   * @param readsDocuments whether all plans run as they are, so that their statistics can be shown
    */
-  PlanTrial(List<Candidate> candidates, long wanted) {
+  PlanTrial(List<Candidate> candidates, boolean readsDocuments) {
     this.candidates = candidates;
-    this.wanted = wanted == 0 ? Long.MAX_VALUE : wanted;
     this.anyOrdered = candidates.stream().anyMatch(Candidate::ordered);
+    this.readsDocuments = readsDocuments;
   }
 
-  /** The results after which a plan has shown its worth. */
-  long enough(Candidate candidate) {
-    if (candidate.ordered()) {
-      return Math.min(wanted, FIRST_BATCH);
-    }
-    // a sort returns nothing before the end, while its rivals do
-    return anyOrdered ? Long.MAX_VALUE : FIRST_BATCH;
+  /** How many of the rows that a plan has found every other plan has to find too. */
+  long neededOf(Candidate candidate, long rows) {
+    return anyOrdered ? Math.min(rows, candidate.window().wanted()) : rows;
+  }
+
+  /** The rows after which a plan has shown its worth; a sort returns none while its rivals do. */
+  long firstBatch(Candidate candidate) {
+    return anyOrdered && !candidate.ordered() ? Long.MAX_VALUE : FIRST_BATCH;
   }
 
   /**
-   * Runs the trial.
+   * Tries the plans until one finishes or fills a first batch.
    *
    * @param reader lends its snapshot
+   * @param running the plan that is at work, or null
    * @return an outcome for each candidate, that of the winner first
    */
-  List<Outcome> run(Reader reader) {
-    List<Outcome> outcomes = List.of();
-    for (long budget : BUDGETS) {
-      outcomes = round(reader, budget);
-      if (outcomes.getFirst().progress() != Progress.NONE) {
+  List<Outcome> begin(Reader reader, Candidate running) {
+    boolean fillsBatch = !anyOrdered || candidates.getFirst().window().wanted() > FIRST_BATCH;
+    List<Outcome> outcomes = null;
+    for (long budget = FIRST_BUDGET; budget <= LAST_BUDGET; budget *= GROWTH) {
+      outcomes = round(reader, budget, Progress.FINISHED, running);
+      if (fillsBatch && !outcomes.getFirst().isDecided()) {
+        outcomes = round(reader, budget, Progress.BATCH, running);
+      }
+      if (outcomes.getFirst().isDecided()) {
         break;
       }
     }
     return outcomes;
   }
 
-  private List<Outcome> round(Reader reader, long budget) {
+  /** Looks for a plan that does the whole query with about as much as one has spent on a part. */
+  Outcome challenge(Reader reader, Candidate running, long spent) {
+    if (spent < LAST_BUDGET) {
+      return round(reader, GROWTH * spent, Progress.FINISHED, running).getFirst();
+    }
+    // a long query is not run twice: only a rival that needs less than was spent is worth a change
+    List<Candidate> rivals = candidates.stream().filter(each -> each != running).toList();
+    return new PlanTrial(rivals, false).round(reader, spent, Progress.FINISHED, null).getFirst();
+  }
+
+  /** The outcomes with the plan first that would end the query, if it ran and were watched. */
+  List<Outcome> foresee(Reader reader) {
+    List<Outcome> first = begin(reader, null);
+    Outcome best = first.getFirst();
+    boolean wastes = best.examined() > neededOf(best.candidate(), best.results()) + 1;
+    long budget = GROWTH * FIRST_BUDGET;
+    long last = wastes ? GROWTH * LAST_BUDGET : LAST_BUDGET;
+    for (; best.progress() != Progress.FINISHED && budget <= last; budget *= GROWTH) {
+      List<Outcome> later = round(reader, budget, Progress.FINISHED, best.candidate());
+      if (later.getFirst().isDecided()) {
+        return later.getFirst().candidate() == best.candidate() ? first : later;
+      }
+    }
+    return first;
+  }
+
+  /** The plan that finishes with the least work; the first if all need much. */
+  Candidate cheapest(Reader reader) {
+    Outcome best = null;
+    for (long budget = FIRST_BUDGET_OF_BRANCH; budget <= 2 * LAST_BUDGET; budget *= GROWTH) {
+      best = round(reader, budget, Progress.FINISHED, null).getFirst();
+      if (best.isDecided()) {
+        break;
+      }
+    }
+    return best.candidate();
+  }
+
+  /** A plan that reads no documents may need more keys than the budget, and yet be the cheapest. */
+  private List<Outcome> round(Reader reader, long budget, Progress goal, Candidate running) {
+    List<Outcome> outcomes = attemptAll(reader, budget, goal, running);
+    Outcome best = outcomes.getFirst();
+    boolean close =
+        best.progress() == Progress.FINISHED
+            && best.cost() > budget
+            && outcomes.stream().anyMatch(each -> !each.isDecided() && each.spent() < best.cost());
+    return close ? attemptAll(reader, (long) best.cost(), goal, running) : outcomes;
+  }
+
+  private List<Outcome> attemptAll(Reader reader, long budget, Progress goal, Candidate running) {
+    List<Candidate> inTurn = new ArrayList<>(candidates);
+    if (running != null) {
+      inTurn.removeIf(each -> each == running);
+      inTurn.addFirst(running);
+    }
     List<Outcome> outcomes = new ArrayList<>();
     long allowed = budget;
-    for (Candidate candidate : candidates) {
-      Outcome outcome = attempt(candidate, reader.lend(), allowed);
+    for (Candidate candidate : inTurn) {
+      Outcome outcome = attempt(candidate, reader.lend(), allowed, goal, candidate == running);
       if (outcome.progress() == Progress.FINISHED) {
-        allowed = Math.min(allowed, 2 * outcome.examined() + 1);
+        allowed = Math.min(allowed, Math.max(outcome.examined(), (long) outcome.cost()) + 1);
       }
       boolean best = outcomes.isEmpty() || outcome.beats(outcomes.getFirst());
       outcomes.add(best ? 0 : outcomes.size(), outcome);
@@ -101,30 +187,57 @@ final class PlanTrial {
     return outcomes;
   }
 
-  private Outcome attempt(Candidate candidate, Reader reader, long budget) {
+  private Outcome attempt(
+      Candidate candidate, Reader reader, long budget, Progress goal, boolean isRunning) {
+    boolean counts = goal == Progress.FINISHED && !candidate.endsEarly() && !readsDocuments;
+    long allowed =
+        counts ? budget : Math.min(budget, Math.max(GROWTH * LAST_BUDGET, budget / GROWTH));
+    boolean hopeless = counts && candidate.isScan() && reader.records() > budget;
     reader.after(
-        budget,
+        hopeless ? 0 : allowed,
         () -> {
           throw new OutOfWork();
         });
-    Stage stage = candidate.rows().open(reader);
-    Progress progress;
+    Stage stage = (counts ? candidate.rows().counting() : candidate.rows()).open(reader);
+    Attempt attempt = new Attempt();
     try (stage) {
-      progress = advance(stage, candidate);
+      attempt.run(stage, candidate, goal);
     } catch (OutOfWork stopped) {
-      progress = Progress.NONE;
+      // it has made no progress
     }
-    return new Outcome(candidate, progress, stage.stats().advanced, reader.examined(), stage);
+    reader.operation().tried(stage.keysExamined() + stage.docsExamined());
+    Progress progress = attempt.progress;
+    long rows = stage.stats().advanced;
+    long results = counts ? 0 : rows;
+    // for a sort with a limit, the first rows do not tell how few documents are read in the end
+    boolean fetches =
+        candidate.fetchesLate()
+            && (progress == Progress.FINISHED
+                || candidate.ordered()
+                || candidate.window().limit() == 0);
+    long late =
+        fetches ? Math.min(attempt.withoutDocument, candidate.window().returnedOf(rows)) : 0;
+    double cost = 1 + stage.keysExamined() + DOCUMENT * (stage.docsExamined() + late);
+    cost *= (candidate.ordered() ? 1 : HANDICAP) * (candidate.isScan() ? HANDICAP : 1);
+    cost /= (isRunning ? HANDICAP : 1) * (progress == Progress.NONE ? results + 1 : 1);
+    return new Outcome(candidate, progress, results, reader.examined(), cost, stage);
   }
 
-  private Progress advance(Stage stage, Candidate candidate) {
-    Row row = new Row();
-    long enough = enough(candidate);
-    for (long results = 0; results < enough; results++) {
-      if (!stage.next(row)) {
-        return Progress.FINISHED;
+  /** How far one plan gets. */
+  private final class Attempt {
+    private Progress progress = Progress.NONE;
+    private long withoutDocument;
+
+    void run(Stage stage, Candidate candidate, Progress goal) {
+      Row row = new Row();
+      long all = candidate.endsEarly() ? candidate.window().wanted() : Long.MAX_VALUE;
+      long enough = goal == Progress.BATCH ? Math.min(all, firstBatch(candidate)) : all;
+      long results = 0;
+      while (results < enough && stage.next(row)) {
+        results++;
+        withoutDocument += row.document == null ? 1 : 0;
       }
+      progress = results < enough || enough == all ? Progress.FINISHED : Progress.BATCH;
     }
-    return candidate.ordered() && enough == wanted ? Progress.FINISHED : Progress.BATCH;
   }
 }

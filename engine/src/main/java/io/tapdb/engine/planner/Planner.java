@@ -5,20 +5,17 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.NormalForm;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.CollectionScan;
-import io.tapdb.engine.plan.Fetch;
-import io.tapdb.engine.plan.LimitRows;
-import io.tapdb.engine.plan.MatchMetadata;
-import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.NoRows;
 import io.tapdb.engine.plan.Reader;
-import io.tapdb.engine.plan.SkipRows;
 import io.tapdb.engine.plan.SortMemory;
-import io.tapdb.engine.plan.SortRows;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.KeyRequest;
 import java.util.ArrayList;
@@ -56,13 +53,14 @@ public final class Planner {
    */
   public Planner(
       Reader reader,
-      QuerySpec spec,
+      QuerySpec given,
       SortMemory memory,
       FindRequest.Options options,
       List<SpecialAccess> special,
       AllowedIndexes allowed) {
     this.collection = reader.collection();
-    this.spec = spec;
+    WorkMeter meter = reader.operation().meter();
+    this.spec = given.withFilter(NormalForm.of(given.filter(), meter));
     this.memory = memory;
     this.options = options;
     this.allowed = allowed;
@@ -72,24 +70,28 @@ public final class Planner {
         new AccessPaths(
             reader,
             spec,
-            new Predicates(spec.filter()),
+            new Predicates(spec.filter(), meter),
             allowed == null ? usable : usable.stream().filter(allowed::contains).toList(),
             special,
             options.sortBytes());
     reader.hold(INTERVAL_BYTES * paths.scope().predicates().weight());
   }
 
-  /** All plans worth trying, the most promising first; at least one. */
-  public List<Candidate> candidates() {
+  /**
+   * All plans worth trying, the most promising first; at least one.
+   *
+   * @param repeated whether the query is planned for each row of a join
+   */
+  public List<Candidate> candidates(boolean repeated) {
     List<Candidate> candidates = new ArrayList<>();
-    ways().forEach(way -> candidates.add(candidate(way)));
+    ways(repeated).forEach(way -> candidates.add(candidate(way)));
     return candidates;
   }
 
   /** Whether the {@link AllowedIndexes} leave a way to answer the query. */
   public boolean hasAllowedPlan() {
     try {
-      return !candidates().getFirst().isScan() || scanDirection() != 0;
+      return !candidates(false).getFirst().isScan() || scanDirection() != 0;
     } catch (TapdbException failed) {
       if (failed.code() == ErrorCode.NO_QUERY_EXECUTION_PLANS
           || failed.code() == ErrorCode.INDEX_NOT_FOUND) {
@@ -109,7 +111,7 @@ public final class Planner {
     return paths.scope();
   }
 
-  private List<Access> ways() {
+  private List<Access> ways(boolean repeated) {
     List<Access> required = paths.required();
     if (!required.isEmpty()) {
       return required;
@@ -128,20 +130,30 @@ public final class Planner {
       // only in the natural order do new documents come after all that have been read
       return List.of(byScan(hint.natural() < 0));
     }
+    if (spec.filter() == Always.FALSE && !collection.isTimeSeries()) {
+      return List.of(new Access("EOF", new NoRows("EOF"), true));
+    }
     Access byId = hint.index() == null && !collection.isTimeSeries() ? paths.byId() : null;
-    if (byId != null) {
+    if (byId != null && AccessPaths.needsNoRival(byId)) {
       return List.of(byId);
     }
-    List<IndexAccess> uses = paths.complete();
+    List<IndexAccess> uses = paths.all();
     Access distinct =
-        spec.onePerValue() == null ? null : DistinctAccess.among(uses, spec.onePerValue());
+        spec.onePerValue() == null
+            ? null
+            : DistinctAccess.among(uses, spec.onePerValue(), !branches.all().isEmpty());
     if (distinct != null) {
       return List.of(distinct);
     }
-    return rivals(uses, branches);
+    uses.removeIf(use -> !use.choice().hasAllMatches());
+    List<Access> rivals = rivals(uses, branches, repeated);
+    if (byId != null) {
+      rivals.replaceAll(each -> each.name().equals(byId.name()) ? byId : each);
+    }
+    return rivals;
   }
 
-  private List<Access> rivals(List<IndexAccess> uses, OrAccess branches) {
+  private List<Access> rivals(List<IndexAccess> uses, OrAccess branches, boolean repeated) {
     List<Access> found = new ArrayList<>();
     boolean indexGivesOrder = spec.sort() != null;
     if (collection.isTimeSeries() && hint.index() == null && allowed == null) {
@@ -153,7 +165,7 @@ public final class Planner {
         return found;
       }
       // a trial sees the first rows only, but to fetch all one by one costs more than a merge
-      indexGivesOrder &= spec.limit() > 0 || !series.givesOrder();
+      indexGivesOrder &= spec.window().limit() > 0 || !series.givesOrder();
     }
     for (IndexAccess use : uses) {
       if (use.choice().isBounded() || (indexGivesOrder && use.isOrdered())) {
@@ -161,11 +173,42 @@ public final class Planner {
       }
     }
     found.addAll(paths.optional());
+    boolean narrow = found.stream().anyMatch(Access::narrow);
     found.addAll(branches.all());
+    if (!narrow && isFreeToChoose()) {
+      boolean looksFurther = !repeated && found.stream().noneMatch(Access::narrow);
+      addWideWays(uses, looksFurther, found);
+    }
     if (found.isEmpty()) {
       found.add(hint.index() == null ? byScan(scanDirection() < 0) : byHintedIndex());
     }
     return found;
+  }
+
+  private boolean isFreeToChoose() {
+    return hint == Hint.NONE
+        && allowed == null
+        && options.allowScan()
+        && !collection.isTimeSeries();
+  }
+
+  /**
+   * Where no single index narrows the query down, a scan of the collection competes, or one of
+   * keys.
+   */
+  private void addWideWays(List<IndexAccess> uses, boolean looksFurther, List<Access> found) {
+    boolean sorts = spec.sort() != null;
+    // with arrays, the order may take many keys for each document
+    boolean givesOrder =
+        sorts
+            && found.stream().anyMatch(Access::ordered)
+            && uses.stream().noneMatch(use -> use.choice().index().isMultikey() && use.isOrdered());
+    List<IndexAccess> others = new ArrayList<>(looksFurther ? uses : List.of());
+    others.removeIf(use -> use.choice().isBounded() || (sorts && use.isOrdered()));
+    found.addAll(WideAccess.among(others, scope()));
+    if (!givesOrder && !found.isEmpty() && WideAccess.isWorthLooking(scope())) {
+      found.add(byScan(false));
+    }
   }
 
   private int scanDirection() {
@@ -216,27 +259,12 @@ public final class Planner {
           ErrorCode.NO_QUERY_EXECUTION_PLANS,
           "When using min()/max() a hint of which index to use must be provided");
     }
-    WorkMeter meter = paths.scope().reader().operation().meter();
-    IndexChoice choice = IndexChoice.between(hint.index(), keys, spec.collation(), meter);
+    IndexChoice choice = IndexChoice.between(hint.index(), keys, spec.collation(), scope().meter());
     return new IndexAccess(choice, paths.scope()).access();
   }
 
   /** The whole plan over a way of access: with sort, skip and limit. */
   public Candidate candidate(Access access) {
-    PlanNode rows =
-        MatchMetadata.over(access.rows(), spec.needed().metadata(), spec.filter(), spec.sort());
-    PlanNode root =
-        access.ordered() ? rows : new SortRows(rows, spec.sort(), spec.wanted(), memory);
-    if (spec.skip() > 0 && root instanceof Fetch fetch && fetch.filter() == null) {
-      // the documents of skipped rows are not read
-      rows = fetch.input();
-      root = new Fetch(new SkipRows(rows, spec.skip()), null);
-    } else if (spec.skip() > 0) {
-      root = new SkipRows(root, spec.skip());
-    }
-    if (spec.limit() > 0) {
-      root = new LimitRows(root, spec.limit());
-    }
-    return new Candidate(access.name(), root, rows, access.ordered());
+    return Candidate.of(access, spec, memory);
   }
 }

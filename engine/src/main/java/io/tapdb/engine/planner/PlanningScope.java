@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -30,6 +32,30 @@ public record PlanningScope(
   /** The work of planning with one condition or interval, as a meter counts it. */
   private static final int WORK_PER_WEIGHT = 32;
 
+  /** Each way to use one index is one more plan to try. */
+  private static final int MAX_CHOICES = 24;
+
+  /** Each plan tests all conditions, so a wide filter gets fewer: this many tests for an index. */
+  private static final int MAX_TESTS = 2048;
+
+  /** How many ways to use one index are planned, for its paths or the conditions on its arrays. */
+  int maxChoices() {
+    return Math.clamp(MAX_TESTS / (conditions().size() + 1), 1, MAX_CHOICES);
+  }
+
+  /** The conditions at a path that may bound a field of that index. */
+  List<Predicates.Predicate> conditionsFor(IndexEntry index, FieldPath path) {
+    List<Predicates.Predicate> on = predicates.on(path);
+    if (index.collation().isSimple() && !spec.collation().isSimple()) {
+      on.addAll(0, predicates.patternsOn(path));
+    }
+    return on;
+  }
+
+  WorkMeter meter() {
+    return reader.operation().meter();
+  }
+
   /** Counts the memory of so many steps of a plan, which may each test all conditions. */
   void holdSteps(int steps) {
     reader.hold((long) steps * STEP_BYTES + (long) Long.BYTES * conditions().size());
@@ -37,7 +63,7 @@ public record PlanningScope(
 
   /** Counts one pass over all conditions, and regularly checks for interrupts. */
   void countPass() {
-    reader.operation().meter().count(WORK_PER_WEIGHT * predicates.weight());
+    meter().count(WORK_PER_WEIGHT * predicates.weight());
   }
 
   /** All conjuncts of the filter. */

@@ -3,42 +3,101 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.aggregate.SeriesDemand;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.sort.SortPattern;
+import java.util.Set;
 
 /**
  * The input of the planner.
  *
  * @param filter the condition
  * @param sort the sort pattern, or null for any order
- * @param skip how many documents to skip
- * @param limit maximum number of documents, 0 for all
  * @param hint the index to use, {@code {$natural: …}}, or a missing value
- * @param needed the fields of a document that are used afterwards
+ * @param needed the fields of a document that the sort or the consumer uses
  * @param collation by which the filter and the sort compare strings
- * @param onePerValue which documents may be left out, or null if all are needed
- * @param ofSeries what a group needs of a time series collection, or null
  */
 public record QuerySpec(
     Filter filter,
     SortPattern sort,
-    long skip,
-    long limit,
+    Window window,
     Value hint,
     Dependencies needed,
     Collation collation,
-    OnePerValue onePerValue,
-    SeriesDemand ofSeries) {
+    Consumer consumer) {
+  /**
+   * What the stages after the query let the planner do.
+   *
+   * @param reads the fields of a document that they use
+   * @param ignoresOrder whether the documents may come in any order, not only in that of a plan
+   * @param onePerValue which documents may be left out, or null if all are needed
+   * @param ofSeries what a group needs of a time series collection, or null
+   */
+  public record Consumer(
+      Dependencies reads, boolean ignoresOrder, OnePerValue onePerValue, SeriesDemand ofSeries) {
+    /** One that hands these fields of all documents on. */
+    public static Consumer of(Dependencies reads) {
+      return new Consumer(reads, false, null, null);
+    }
+  }
 
-  /** The query for one branch of the filter, which returns whole documents. */
-  QuerySpec branch(Filter part, SortPattern order) {
-    Dependencies whole = new Dependencies();
-    whole.addAll(needed);
-    whole.addWhole();
-    return new QuerySpec(part, order, 0, 0, hint, whole, collation, null, null);
+  /** The query that needs what its consumer and its sort read. */
+  public QuerySpec(
+      Filter filter,
+      SortPattern sort,
+      Window window,
+      Value hint,
+      Collation collation,
+      Consumer consumer) {
+    this(filter, sort, window, hint, withSort(consumer.reads(), sort), collation, consumer);
+  }
+
+  private static Dependencies withSort(Dependencies reads, SortPattern sort) {
+    if (sort == null || (reads.isWhole() && !sort.readsMetadata())) {
+      return reads;
+    }
+    Dependencies needed = new Dependencies();
+    needed.addAll(reads);
+    for (SortPattern.Part part : sort.parts()) {
+      if (part.metadata() == null) {
+        needed.add(part.path().text());
+      } else {
+        needed.add(part.metadata());
+      }
+    }
+    return needed;
+  }
+
+  public OnePerValue onePerValue() {
+    return consumer.onePerValue();
+  }
+
+  public SeriesDemand ofSeries() {
+    return consumer.ofSeries();
+  }
+
+  QuerySpec withFilter(Filter other) {
+    return other == filter
+        ? this
+        : new QuerySpec(other, sort, window, hint, needed, collation, consumer);
+  }
+
+  /** The query for one branch of the filter. */
+  QuerySpec branch(Filter part, SortPattern order, boolean whole) {
+    Dependencies read = needed;
+    if (whole && !needed.isWhole()) {
+      read = new Dependencies();
+      read.addWhole();
+    }
+    return new QuerySpec(part, order, new Window(0, wanted()), hint, collation, Consumer.of(read));
+  }
+
+  /** Whether no other field than this one is used afterwards. */
+  boolean needsOnly(FieldPath path) {
+    return needsNoFields() || needed.paths().equals(Set.of(path.text()));
   }
 
   /** Whether the documents are only counted. */
@@ -48,6 +107,6 @@ public record QuerySpec(
 
   /** The number of rows to find, including skipped ones, 0 for all. */
   public long wanted() {
-    return limit == 0 ? 0 : limit + skip;
+    return window.limit() == 0 ? 0 : window.wanted();
   }
 }

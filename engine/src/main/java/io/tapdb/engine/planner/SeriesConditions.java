@@ -10,7 +10,6 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
-import io.tapdb.document.filter.Or;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.filter.TypeBracket;
 import io.tapdb.engine.plan.SeriesBounds;
@@ -47,12 +46,15 @@ final class SeriesConditions {
     for (Predicates.Predicate each : scope.predicates().all()) {
       String path = each.path().text();
       if (path.equals(fields.time())
-          && each.leaf() != null
+          && each.intervals().isExact()
           && each.intervals().list().size() == 1) {
-        proven.add(each.leaf());
+        proven.add(each.source());
       } else if (!fields.isInMeta(path)) {
         addSpan(each, spans);
-      } else if (each.leaf() instanceof PathFilter leaf
+      } else if (each.source() instanceof PathFilter leaf
+          && each.intervals().isExact()
+          && each.withArrays() != null
+          && each.withArrays().list().equals(each.intervals().list())
           && COMPARISONS.contains(leaf.operator())
           && holdsForKeys(each)) {
         ofSeries.add(new SeriesFilter.Values(leaf, each.intervals()));
@@ -74,10 +76,9 @@ final class SeriesConditions {
   }
 
   private static void addSpan(Predicates.Predicate predicate, List<SeriesFilter.Span> spans) {
-    List<Interval> values = predicate.intervals().list();
-    if (values.isEmpty()
-        || predicate.origin() == Predicates.Origin.SCALAR_EXPRESSION
-        || FieldBounds.firstNumber(predicate.path()) >= 0) {
+    List<Interval> values =
+        predicate.withArrays() == null ? List.of() : predicate.withArrays().list();
+    if (values.isEmpty() || FieldBounds.firstNumber(predicate.path()) >= 0) {
       return;
     }
     Value low = values.getFirst().low();
@@ -93,7 +94,7 @@ final class SeriesConditions {
   }
 
   private SeriesBounds bounds() {
-    Intervals allowed = allowed(scope.predicates(), FieldPath.of(fields.time()));
+    Intervals allowed = allowed(FieldPath.of(fields.time()));
     List<Interval> times = (allowed == null ? DATES : allowed.intersect(DATES)).list();
     if (times.isEmpty()) {
       return new SeriesBounds(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
@@ -107,8 +108,7 @@ final class SeriesConditions {
   }
 
   private List<Interval> metas() {
-    Intervals allowed =
-        fields.meta() == null ? null : allowed(scope.predicates(), FieldPath.of(fields.meta()));
+    Intervals allowed = fields.meta() == null ? null : allowed(FieldPath.of(fields.meta()));
     if (allowed == null) {
       return null;
     }
@@ -122,33 +122,13 @@ final class SeriesConditions {
   }
 
   /** The values other than arrays that a match can have in a field; null for any. */
-  private Intervals allowed(Predicates predicates, FieldPath field) {
+  private Intervals allowed(FieldPath field) {
     List<Intervals> all = new ArrayList<>();
-    for (Predicates.Predicate each : predicates.on(field)) {
+    for (Predicates.Predicate each : scope.predicates().on(field)) {
       if (holdsForKeys(each)) {
         all.add(each.intervals());
       }
     }
-    for (Filter condition : predicates.conditions()) {
-      Intervals ofAny = condition instanceof Or or ? allowedByAny(or.children(), field) : null;
-      if (ofAny != null) {
-        all.add(ofAny);
-      }
-    }
     return Intervals.sharedBy(all);
-  }
-
-  private Intervals allowedByAny(List<Filter> branches, FieldPath field) {
-    List<Interval> union = new ArrayList<>();
-    for (Filter branch : branches) {
-      scope.reader().operation().meter().step();
-      Intervals allowed = allowed(new Predicates(branch), field);
-      if (allowed == null) {
-        return null;
-      }
-      scope.reader().hold((long) Planner.INTERVAL_BYTES * allowed.list().size());
-      union.addAll(allowed.list());
-    }
-    return Intervals.of(union, false);
   }
 }

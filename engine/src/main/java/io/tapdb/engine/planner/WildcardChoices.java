@@ -5,7 +5,6 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
-import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
@@ -20,31 +19,23 @@ import java.util.Set;
 
 /**
  * The ways to use a wildcard index. For each path with a suitable condition it serves as a compound
- * index on {@code $_path} and that path. It has no keys for missing fields nor for documents as
- * values, so conditions that admit those cannot use it.
+ * index on {@code $_path} and that path. It has no keys for missing fields, so conditions that
+ * admit those cannot use it; and for a document as a value only the keys of the paths below.
  */
-record WildcardChoices(
-    IndexEntry index, WildcardKeys keys, Predicates predicates, Collation collation) {
-  /** Each choice is one more plan to try. */
-  private static final int MAX_PATHS = 16;
-
-  /** Each plan tests all conditions, so a wide filter gets fewer: this many tests in all. */
-  private static final int MAX_TESTS = 2048;
-
+record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope) {
   List<IndexChoice> all() {
     List<IndexChoice> choices = new ArrayList<>();
     Set<String> tried = new HashSet<>();
-    int max = Math.clamp(MAX_TESTS / (predicates.conditions().size() + 1), 1, MAX_PATHS);
-    for (Predicates.Predicate predicate : predicates.all()) {
+    for (Predicates.Predicate predicate : scope.predicates().all()) {
       FieldPath path = predicate.path();
-      if (choices.size() < max && isUsable(predicate) && tried.add(path.text())) {
-        List<Predicates.Predicate> on = predicates.on(path);
-        on.removeIf(each -> !isUsable(each) || each.origin() == Predicates.Origin.EXISTS);
-        choices.add(on.isEmpty() ? atOrBelow(path) : at(path, on));
+      if (choices.size() < scope.maxChoices() && isUsable(predicate) && tried.add(path.text())) {
+        List<Predicates.Predicate> on = scope.conditionsFor(index, path);
+        on.removeIf(each -> !isUsable(each) || admitsDocuments(each));
+        choices.addAll(on.isEmpty() ? atOrBelow(path) : at(path, on));
       }
     }
     if (keys.position() > 0) {
-      choices.add(anyValue("", null));
+      choices.addAll(anyValue("", null));
     }
     return choices;
   }
@@ -53,9 +44,9 @@ record WildcardChoices(
    * Reads all keys of a path at which every matching document has a value; null if there is none.
    */
   IndexChoice byPresence() {
-    for (Filter condition : predicates.conditions()) {
+    for (Filter condition : scope.conditions()) {
       if (condition instanceof PathFilter leaf && keys.covers(leaf.path()) && needsValue(leaf)) {
-        return atOrBelow(leaf.path());
+        return atOrBelow(leaf.path()).getFirst();
       }
     }
     return null;
@@ -73,12 +64,17 @@ record WildcardChoices(
     if (!keys.covers(path) || mayHavePosition(path)) {
       return false;
     }
-    Intervals intervals = predicate.intervals();
-    return switch (predicate.origin()) {
-      case EXISTS -> true;
-      case SCALAR_EXPRESSION -> false;
-      default -> !intervals.contains(Value.NULL) && !intervals.overlap(BsonTypes.DOCUMENT);
-    };
+    Intervals allowed = predicate.keys(mayHaveArray(path));
+    return predicate.origin() == Predicates.Origin.EXISTS
+        || (allowed != null && !allowed.contains(Value.NULL));
+  }
+
+  private boolean admitsDocuments(Predicates.Predicate predicate) {
+    return predicate.keys(mayHaveArray(predicate.path())).overlap(BsonTypes.DOCUMENT);
+  }
+
+  private boolean mayHaveArray(FieldPath path) {
+    return WildcardKeys.mayHaveArray(index.multikey(), path, path.size());
   }
 
   /** Whether a number in the path may be a position in an array, which the keys do not have. */
@@ -92,23 +88,16 @@ record WildcardChoices(
     return false;
   }
 
-  private IndexChoice at(FieldPath path, List<Predicates.Predicate> conditions) {
+  private List<IndexChoice> at(FieldPath path, List<Predicates.Predicate> conditions) {
     int value = keys.position() + 1;
     List<IndexField> fields = new ArrayList<>(index.fields());
     fields.set(value, new IndexField(path, fields.get(value).descending(), IndexField.Form.VALUE));
-    boolean arrays = WildcardKeys.mayHaveArray(index.multikey(), path, path.size());
     Intervals paths = Intervals.of(List.of(Interval.point(Value.of(path.text()))), false);
-    long bits = arrays ? 1L << value : 0;
-    IndexChoice choice = choice(path.text(), index.seenAs(fields, bits), paths, conditions);
-    if (choice.bounds().bounded() > keys.position()) {
-      return choice;
-    }
-    // behind a range, the scan also meets the keys of other paths
-    return choice(
-        path.text(), index.seenAs(fields, bits | 1L << keys.position()), paths, conditions);
+    IndexEntry seen = index.seenAs(fields, mayHaveArray(path) ? 1L << value : 0);
+    return choices(path.text(), seen, paths, conditions);
   }
 
-  private IndexChoice atOrBelow(FieldPath path) {
+  private List<IndexChoice> atOrBelow(FieldPath path) {
     String text = path.text();
     // the slash is the next character after the dot
     Interval below = new Interval(Value.of(text + "."), true, Value.of(text + "/"), false);
@@ -116,20 +105,28 @@ record WildcardChoices(
   }
 
   /** Reads the keys of several paths, or of all, so that a document may have many. */
-  private IndexChoice anyValue(String name, Intervals paths) {
-    return choice(name, index.seenAs(index.fields(), 3L << keys.position()), paths, List.of());
+  private List<IndexChoice> anyValue(String name, Intervals paths) {
+    return choices(name, index.seenAs(index.fields(), 3L << keys.position()), paths, List.of());
   }
 
-  private IndexChoice choice(
+  private List<IndexChoice> choices(
       String name, IndexEntry seen, Intervals paths, List<Predicates.Predicate> onValue) {
-    FieldBounds bounds = new FieldBounds(seen, collation);
+    List<FieldBounds> all = List.of(new FieldBounds(seen, scope.spec().collation()));
     for (int i = 0; i < seen.fields().size(); i++) {
+      FieldPath path = seen.fields().get(i).path();
       if (i == keys.position()) {
-        bounds.addGiven(paths);
+        all = all.stream().map(each -> each.withGiven(paths)).toList();
+      } else if (i == keys.position() + 1) {
+        boolean flat = !WildcardKeys.mayNestArrays(index.multikey(), path);
+        all = FieldBounds.extend(all, onValue, flat, scope.maxChoices());
       } else {
-        bounds.add(i == keys.position() + 1 ? onValue : predicates.on(seen.fields().get(i).path()));
+        all = FieldBounds.extend(all, scope.conditionsFor(index, path), true, scope.maxChoices());
       }
     }
-    return new IndexChoice(index.name() + " " + name, seen, bounds);
+    List<IndexChoice> choices = new ArrayList<>();
+    for (FieldBounds each : all) {
+      choices.add(new IndexChoice(index.name() + " " + name + " " + choices.size(), seen, each));
+    }
+    return choices;
   }
 }

@@ -84,4 +84,9 @@ public final class CurrentOperation implements Operation {
   public void sorted() {
     current.sorted();
   }
+
+  @Override
+  public void tried(long work) {
+    current.tried(work);
+  }
 }

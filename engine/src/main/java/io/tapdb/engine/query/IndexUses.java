@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortRows;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class IndexUses {
     } else if (node.scansCollection()) {
       add(new Key(collection.uuid(), collection.recordTable(), tailable));
       (tailable ? tailedScans : scans).increment();
-    } else if (node instanceof SortRows) {
+    } else if (node instanceof SortRows || node instanceof SortKeys) {
       sorts.increment();
     }
     node.inputs().forEach(input -> add(collection, input, tailable));

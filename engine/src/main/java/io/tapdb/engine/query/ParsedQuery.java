@@ -24,6 +24,7 @@ import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.ProjectRows;
 import io.tapdb.engine.planner.QuerySpec;
+import io.tapdb.engine.planner.Window;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.KeyRequest;
 import java.util.Locale;
@@ -69,19 +70,15 @@ public final class ParsedQuery {
     if (hint.type() == BsonTypes.DOCUMENT && hint.doc().isEmpty()) {
       hint = Value.MISSING;
     }
-    Dependencies needed = needed(projection, sort, request.options().keys());
-    SearchRules.checkFind(request.options(), filter, sort, needed);
     QuerySpec spec =
         new QuerySpec(
             filter,
             sort,
-            request.skip(),
-            request.limit(),
+            new Window(request.skip(), request.limit()),
             hint,
-            needed,
             context.collation(),
-            null,
-            null);
+            QuerySpec.Consumer.of(reads(projection, request.options().keys())));
+    SearchRules.checkFind(request.options(), filter, sort, spec.needed());
     ParsedQuery query = new ParsedQuery(request, filter, sort, projection, spec);
     query.parsedBytes = context.cost().bytes();
     return query;
@@ -98,32 +95,26 @@ public final class ParsedQuery {
 
   /** The query for the part of a pipeline that runs on the collection. */
   static ParsedQuery of(FindRequest request, PushedDownFind part) {
-    Dependencies needed = new Dependencies();
-    needed.addAll(part.needed());
-    addSort(needed, part.sort());
-    SearchFilters.of(part.filter()).checkAvailable(needed.metadata());
     QuerySpec spec =
         new QuerySpec(
             part.filter(),
             part.sort(),
-            part.skip(),
-            part.limit(),
+            new Window(part.skip(), part.limit()),
             request.hint(),
-            needed,
             request.options().effectiveCollation(),
-            part.onePerValue(),
-            part.seriesDemand());
+            new QuerySpec.Consumer(
+                part.needed(), part.ignoresOrder(), part.onePerValue(), part.seriesDemand()));
+    SearchFilters.of(part.filter()).checkAvailable(spec.needed().metadata());
     return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
   }
 
-  private static Dependencies needed(Projection projection, SortPattern sort, KeyRequest keys) {
+  private static Dependencies reads(Projection projection, KeyRequest keys) {
     Dependencies needed = new Dependencies();
     if (projection == null) {
       needed.addWhole();
     } else {
       needed.addAll(projection.dependencies());
     }
-    addSort(needed, sort);
     if (keys.keysOnly()) {
       needed.add(Metadata.INDEX_KEY);
     }
@@ -133,32 +124,22 @@ public final class ParsedQuery {
     return needed;
   }
 
-  private static void addSort(Dependencies needed, SortPattern sort) {
-    if (sort != null) {
-      for (SortPattern.Part part : sort.parts()) {
-        if (part.metadata() == null) {
-          needed.add(part.path().text());
-        } else {
-          needed.add(part.metadata());
-        }
-      }
-    }
-  }
-
   /** The same query if only the number of documents is needed. */
   ParsedQuery countingOnly() {
-    QuerySpec counting =
-        new QuerySpec(
-            filter,
-            null,
-            spec.skip(),
-            spec.limit(),
-            spec.hint(),
-            new Dependencies(),
-            spec.collation(),
-            null,
-            null);
-    return new ParsedQuery(request, filter, null, null, counting);
+    return unsorted(spec.window(), new QuerySpec.Consumer(new Dependencies(), true, null, null));
+  }
+
+  /** The same query if only the different values at a path are needed. */
+  ParsedQuery distinctOnly(FieldPath path) {
+    Dependencies needed = new Dependencies();
+    needed.add(path.text());
+    OnePerValue one = new OnePerValue(path, OnePerValue.Pick.EACH_ELEMENT);
+    return unsorted(Window.ALL, new QuerySpec.Consumer(needed, true, one, null));
+  }
+
+  private ParsedQuery unsorted(Window window, QuerySpec.Consumer consumer) {
+    QuerySpec other = new QuerySpec(filter, null, window, spec.hint(), spec.collation(), consumer);
+    return new ParsedQuery(request, filter, null, null, other);
   }
 
   /** The same query with record ids that outlast a sort, as metadata. */
@@ -173,27 +154,11 @@ public final class ParsedQuery {
         new QuerySpec(
             filter,
             sort,
-            spec.skip(),
-            spec.limit(),
+            spec.window(),
             spec.hint(),
-            needed,
             spec.collation(),
-            null,
-            null);
+            QuerySpec.Consumer.of(needed));
     return new ParsedQuery(request, filter, sort, projection, marked);
-  }
-
-  /** The same query if only the different values at a path are needed. */
-  ParsedQuery distinctOnly(FieldPath path) {
-    Dependencies needed = new Dependencies();
-    needed.add(path.text());
-    OnePerValue one = new OnePerValue(path, OnePerValue.Pick.EACH_ELEMENT);
-    return new ParsedQuery(
-        request,
-        filter,
-        null,
-        null,
-        new QuerySpec(filter, null, 0, 0, spec.hint(), needed, spec.collation(), one, null));
   }
 
   /** The plan with the projection on top, as it is explained. */
@@ -230,7 +195,9 @@ public final class ParsedQuery {
 
   /** The query shape: the same for all queries that can share a plan. */
   String shape() {
-    return visibleShape() + (spec.limit() > 0) + (spec.hint().isMissing() ? "" : spec.hint());
+    return visibleShape()
+        + (spec.window().limit() > 0)
+        + (spec.hint().isMissing() ? "" : spec.hint());
   }
 
   /** The start of the shape: what {@code planCacheClear} can name of it. */

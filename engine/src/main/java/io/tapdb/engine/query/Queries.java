@@ -10,6 +10,8 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.NormalForm;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -195,14 +197,12 @@ public final class Queries {
       parse(request, operation);
       return 0;
     }
-    if (isCountedAlready(request)) {
-      long all = first.snapshot().totals(collection.recordTable()).records();
-      first.close();
-      return window(request, all);
-    }
     try (Reader reader = new Reader(views, first, collection, false)) {
       reader.operation(operation);
       ParsedQuery query = parse(request, operation).countingOnly();
+      if (isCountedAlready(query, operation)) {
+        return window(request, reader.records());
+      }
       QueryPlan plan = plans.toRun(query, reader);
       try (Stage stage = plan.root().open(reader)) {
         Row row = new Row();
@@ -216,10 +216,10 @@ public final class Queries {
     }
   }
 
-  private static boolean isCountedAlready(FindRequest request) {
-    return request.options().at().isNewest()
-        && request.filter().isEmpty()
-        && request.hint().isMissing();
+  private static boolean isCountedAlready(ParsedQuery query, Operation operation) {
+    return query.request().options().at().isNewest()
+        && query.request().hint().isMissing()
+        && NormalForm.of(query.filter(), operation.meter()) == Always.TRUE;
   }
 
   private static void reportProgress(Operation operation, QueryPlan plan, Stage stage) {
@@ -277,7 +277,7 @@ public final class Queries {
       Reader reader = borrowed(request, view, operation);
       QueryPlan plan = plans.toExplain(query, reader);
       PlanNode shown = counting ? new CountRows(plan.root()) : query.shown(plan.root());
-      if (counting && reader.collection() != null && isCountedAlready(request)) {
+      if (counting && reader.collection() != null && isCountedAlready(query, operation)) {
         shown = new NoRows("RECORD_STORE_FAST_COUNT");
       }
       return new Explanation(query, plan, shown, verbosity).of(reader, clock);

@@ -59,7 +59,7 @@ public final class QueryPlans {
   /** The same without counting its indexes as used. */
   QueryPlan choose(ParsedQuery query, Reader reader, JoinTables joins) {
     Planner planner = planner(query, reader);
-    List<Candidate> candidates = planner.candidates();
+    List<Candidate> candidates = planner.candidates(joins != null);
     Candidate first = candidates.getFirst();
     Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
     if (hashed != null || candidates.size() == 1) {
@@ -72,7 +72,7 @@ public final class QueryPlans {
 
   /** The plan for a first batch from memory. Rivals would need a trial, or the plan cache. */
   ScanAttempt toAttempt(ParsedQuery query, Reader reader) {
-    List<Candidate> candidates = planner(query, reader).candidates();
+    List<Candidate> candidates = planner(query, reader).candidates(false);
     if (candidates.size() > 1) {
       throw WouldBlock.INSTANCE;
     }
@@ -87,7 +87,7 @@ public final class QueryPlans {
     if (reader.collection() == null) {
       return QueryPlan.NOTHING;
     }
-    List<Candidate> candidates = planner(query, reader).candidates();
+    List<Candidate> candidates = planner(query, reader).candidates(false);
     QueryPlan plan =
         candidates.size() == 1
             ? QueryPlan.of(candidates.getFirst())
@@ -114,7 +114,7 @@ public final class QueryPlans {
         reader.collection(),
         query.shape(),
         candidates,
-        query.spec().wanted(),
+        query.spec().sort() != null,
         filters.isFiltered(query, reader.collection()));
   }
 

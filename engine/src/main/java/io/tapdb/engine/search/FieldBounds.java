@@ -32,8 +32,9 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
       if (field.form() == IndexField.Form.VALUE) {
         for (Predicates.Predicate predicate : scope.predicates().on(field.path())) {
           // different elements of an array may meet different conditions
-          if (holdsForKeys(predicate, index, i, scope) && !(index.isMultikey(i) && arrayBounded)) {
-            allowed.add(predicate.intervals());
+          Intervals keys = predicate.keys(index.isMultikey(i));
+          if (holdFor(index, keys, scope) && !(index.isMultikey(i) && arrayBounded)) {
+            allowed.add(keys);
             arrayBounded |= index.isMultikey(i);
           }
         }
@@ -43,13 +44,9 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
     return new FieldBounds(index, fields);
   }
 
-  private static boolean holdsForKeys(
-      Predicates.Predicate predicate, IndexEntry index, int field, PlanningScope scope) {
-    boolean sameStrings =
-        index.collation().equals(scope.spec().collation())
-            || !predicate.intervals().dependsOnCollation();
-    return sameStrings
-        && !(index.isMultikey(field) && predicate.origin() == Predicates.Origin.SCALAR_EXPRESSION);
+  private static boolean holdFor(IndexEntry index, Intervals keys, PlanningScope scope) {
+    return keys != null
+        && (index.collation().equals(scope.spec().collation()) || !keys.dependsOnCollation());
   }
 
   /** The same bounds, except for one field. */
@@ -97,6 +94,6 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
   }
 
   IndexScan scan() {
-    return new IndexScan(index, ranges(), false);
+    return new IndexScan(index, ranges(), false, null);
   }
 }

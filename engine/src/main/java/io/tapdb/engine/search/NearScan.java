@@ -7,7 +7,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.geo.Grid;
-import io.tapdb.document.geo.KeySpan;
 import io.tapdb.document.geo.Locations;
 import io.tapdb.document.geo.NearQuery;
 import io.tapdb.document.geo.PlaneGrid;
@@ -16,7 +15,6 @@ import io.tapdb.engine.index.geo.GeoKeys;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Stage;
-import java.util.List;
 
 /**
  * Returns the documents of a geospatial index by their distance from a point, nearest first.
@@ -38,8 +36,7 @@ record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter, l
 
   /** Whether the keys of a cell can be read without reading the others. */
   boolean canSeek() {
-    return bounds.canSeek(field)
-        && bounds.withCells(field, List.of(new KeySpan(0, 1))).ranges().bounded() > field;
+    return bounds.canSeek(field);
   }
 
   /** The nearest shape of a document, or null if the document does not match. */

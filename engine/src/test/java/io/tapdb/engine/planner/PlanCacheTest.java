@@ -18,7 +18,7 @@ class PlanCacheTest {
       new CollectionEntry(new Namespace("test", "c"), new UUID(1, 2), 80, Doc.EMPTY, List.of(), 1);
 
   private static PlanCache.Entry entry(String winner) {
-    return new PlanCache.Entry(winner, List.of(winner, "b_1"), 10, Doc.EMPTY, false);
+    return new PlanCache.Entry(winner, List.of(winner, "b_1"), 10, 0, Doc.EMPTY, false);
   }
 
   @Test

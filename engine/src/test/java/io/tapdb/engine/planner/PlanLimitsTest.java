@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import static io.tapdb.document.QueryFixture.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.CountingOperation;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
@@ -43,12 +45,13 @@ class PlanLimitsTest {
     engine.createIndex("{key: {b: 1}}");
     String filter =
         "{t: {$in: %s}, $or: %s}"
-            .formatted(list(5000, i -> "" + 2 * i), list(1000, i -> "{b: " + i + "}"));
-    assertThat(engine.plan(TestEngine.query(filter))).startsWith("FETCH < FETCH < OR");
+            .formatted(list(5000, i -> "" + 2 * i), list(1000, i -> "{b: " + i + ", x: ''}"));
+    assertThat(Json.write(engine.explain(TestEngine.query(filter))).split("\"t\"", -1))
+        .hasSizeLessThan(10);
     assertThat(engine.find(filter)).hasSize(5);
     String few =
         "{t: {$in: %s}, $or: %s}"
-            .formatted(list(5000, i -> "" + 2 * i), list(150, i -> "{b: " + i + "}"));
+            .formatted(list(5000, i -> "" + 2 * i), list(150, i -> "{b: " + i + ", x: ''}"));
     assertThat(engine.find(TestEngine.query(few).withSort(Json.parse("{b: -1}"))))
         .hasSize(5)
         .first()
@@ -141,5 +144,38 @@ class PlanLimitsTest {
     engine.createIndex("{key: {b: 1}}");
     String filter = "{$and: " + list(50_000, i -> "{b: {$ne: " + 2 * i + "}}") + "}";
     assertThat(engine.find(filter)).isEqualTo(engine.find("{a: 1}"));
+  }
+
+  /** The meter checks once for each fixed amount of work, so the checks measure the planning. */
+  @Test
+  @Tag("full")
+  void planningCostsInProportionIsChargedAndCanBeStopped() {
+    fill(300, "");
+    IntStream.range(0, 63).forEach(i -> engine.createIndex("{key: {b: 1, a: 1, f" + i + ": 1}}"));
+    List<IntFunction<String>> filters =
+        List.of(
+            n ->
+                "{b: {$in: "
+                    + list(n, i -> "" + i)
+                    + "}, a: {$nin: "
+                    + list(n, i -> "-1" + i)
+                    + "}}",
+            n -> "{$or: " + list(n, i -> "{b: " + i + "}") + "}",
+            n -> "{$or: " + list(n / 10, i -> "{b: " + i + ", a: 1}") + "}",
+            n -> "{$expr: {$or: " + list(n, i -> "{$eq: ['$b', " + i + "]}") + "}}");
+    for (IntFunction<String> filter : filters) {
+      FindRequest large = TestEngine.query(filter.apply(100_000));
+      long few = checks(TestEngine.query(filter.apply(10_000)), new CountingOperation());
+      assertThat(checks(large, new CountingOperation())).isBetween(2 * few, 15 * few);
+      failsWith(146, "", () -> checks(large, new CountingOperation(1 << 20)));
+      CountingOperation stopped = new CountingOperation();
+      stopped.stop();
+      failsWith(11601, "stopped", () -> checks(large, stopped));
+    }
+  }
+
+  private long checks(FindRequest request, CountingOperation operation) {
+    engine.engine().reads().count(request, operation);
+    return operation.checks();
   }
 }

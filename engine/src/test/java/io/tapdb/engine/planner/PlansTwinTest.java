@@ -2,6 +2,7 @@
 package io.tapdb.engine.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -12,6 +13,10 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
+import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.NaiveFilter;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.TestEngine;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +45,9 @@ import org.junit.jupiter.api.Test;
 class PlansTwinTest {
   private static final Value NATURAL = Value.of(Json.parse("{$natural: 1}"));
 
+  private static final Collation IGNORING_CASE =
+      Collation.of(Value.of(Json.parse(RandomRequests.IGNORING_CASE)));
+
   /** What an index says to a duplicate of itself, or to arrays where it cannot have them. */
   private static final Set<Integer> REFUSALS = Set.of(85, 86, 171, 16746, 16766, 7246301);
 
@@ -49,16 +58,20 @@ class PlansTwinTest {
     private final RandomRequests requests;
     private final TestEngine engine = new TestEngine();
     private final List<String> indexes = new ArrayList<>();
+    private final UnaryOperator<String> fault;
     private List<String> documents;
 
-    Scene(RandomGenerator random) {
+    /** The fault changes each filter on its way to the planner. */
+    Scene(RandomGenerator random, UnaryOperator<String> fault) {
+      this.fault = fault;
       this.random = random;
       this.requests = new RandomRequests(random);
     }
 
     void run() {
       addIndexes();
-      for (int id = random.nextInt(10, 50); id > 0; id--) {
+      // some plans are made, and plans are changed while they run, only if there is more to read
+      for (int id = random.nextInt(4) == 0 ? 260 : random.nextInt(10, 50); id > 0; id--) {
         engine.insert(requests.document(id));
       }
       addIndexes();
@@ -81,6 +94,7 @@ class PlansTwinTest {
         checkSorted(random.nextInt(8) == 0 ? "{}" : filter);
         checkDistinct(random.nextBoolean() ? "{}" : filter);
         checkGroup(random.nextBoolean() ? "{}" : filter);
+        checkCounts(random.nextInt(4) == 0 ? "{}" : filter);
       }
       checkLookup();
       checkLookup();
@@ -136,16 +150,30 @@ class PlansTwinTest {
       }
     }
 
+    private FindRequest query(String filter) {
+      return TestEngine.query(filter)
+          .withCollation(random.nextInt(6) == 0 ? IGNORING_CASE : Collation.SIMPLE);
+    }
+
     private void checkFind(String filter) {
-      FindRequest request = TestEngine.query(filter);
+      FindRequest request = query(filter);
+      Collation collation = request.options().effectiveCollation();
       List<String> expected = engine.find(request.withHint(NATURAL));
-      assertThat(engine.find(request))
+      // a scan has the normal form too
+      Filter written =
+          Filters.parse(
+              request.filter(),
+              new ParseContext(Operation.UNSTOPPABLE, 0, random).withCollation(collation));
+      assertThat(documents.stream().filter(each -> written.matches(Json.parse(each))))
+          .as(filter)
+          .containsExactlyElementsOf(expected);
+      assertThat(engine.find(TestEngine.query(fault.apply(filter)).withCollation(collation)))
           .as(() -> about(request))
           .containsExactlyInAnyOrderElementsOf(expected);
       assertThat(engine.engine().reads().count(request, Operation.UNSTOPPABLE))
           .as(() -> about(request))
           .isEqualTo(expected.size());
-      if (!filter.contains("$expr")) {
+      if (!filter.contains("$expr") && collation.isSimple()) {
         BsonDocument naive = BsonDocument.parse(request.filter().toString());
         assertThat(
                 documents.stream()
@@ -166,7 +194,7 @@ class PlansTwinTest {
 
     /** Documents with equal sort keys may come in any order, so the keys are compared. */
     private void checkSorted(String filter) {
-      FindRequest all = TestEngine.query(filter);
+      FindRequest all = query(filter);
       FindRequest request =
           all.withSort(Json.parse(requests.sort()))
               .withWindow(random.nextInt(2), random.nextInt(3) * 5L);
@@ -187,7 +215,8 @@ class PlansTwinTest {
     }
 
     private static List<ByteBuffer> sortKeys(FindRequest request, List<String> found) {
-      SortPattern pattern = SortPattern.parse(request.sort());
+      SortPattern pattern =
+          SortPattern.parse(request.sort(), request.options().effectiveCollation());
       return found.stream().map(each -> ByteBuffer.wrap(pattern.keyOf(Json.parse(each)))).toList();
     }
 
@@ -232,6 +261,14 @@ class PlansTwinTest {
       }
     }
 
+    private void checkCounts(String filter) {
+      String pipeline =
+          "[{$match: %s}, {$group: {_id: '$%s', n: {$sum: 1}}}]".formatted(filter, requests.path());
+      assertThat(values(engine.aggregate(pipeline, Value.MISSING)))
+          .as("%s with %s", pipeline, indexes)
+          .containsExactlyInAnyOrderElementsOf(values(engine.aggregate(pipeline, NATURAL)));
+    }
+
     private static boolean hasArray(Doc document, List<String> paths) {
       return paths.stream()
           .anyMatch(path -> document.get(FieldPath.of(path).first()).toString().contains("["));
@@ -271,14 +308,28 @@ class PlansTwinTest {
   @Test
   @Tag("full")
   void anIndexNeverChangesAResult() {
-    Seeds.forEach(40, random -> new Scene(random).run());
+    Seeds.forEach(40, random -> new Scene(random, filter -> filter).run());
+  }
+
+  @Test
+  @Tag("full")
+  void aBoundThatLeavesOutItsEndIsFound() {
+    assertThatThrownBy(
+            () -> {
+              for (int seed = 0; seed < 5; seed++) {
+                new Scene(new SplittableRandom(seed), filter -> filter.replace("$lte", "$lt"))
+                    .run();
+              }
+            })
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("$lte");
   }
 
   @Test
   @Tag("full")
   void theRandomRequestsReachEveryKindOfPlan() {
-    for (int seed = 0; seed < 8; seed++) {
-      new Scene(new SplittableRandom(seed)).run();
+    for (int seed = 0; seed < 24; seed++) {
+      new Scene(new SplittableRandom(seed), filter -> filter).run();
     }
     assertThat(stagesSeen)
         .contains("OR", "SORT_MERGE", "DISTINCT_SCAN", "PROJECTION_COVERED", "$_path", "hashed");

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * often. Some fields of a collection have no arrays, since many plans require that.
  */
 final class RandomRequests {
+  static final String IGNORING_CASE = "{locale: 'en', strength: 2}";
+
   private static final List<String> PATHS =
       List.of("a", "a", "b", "b", "c", "d.e", "d.f", "d", "d.0");
 
@@ -24,7 +26,7 @@ final class RandomRequests {
 
   RandomRequests(RandomGenerator random) {
     this.random = random;
-    for (String field : List.of("a", "b", "c", "d")) {
+    for (String field : List.of("a", "b", "c", "d", "d.e")) {
       if (random.nextInt(3) > 0) {
         flat.add(field);
       }
@@ -56,7 +58,7 @@ final class RandomRequests {
   }
 
   private String object(int depth, boolean arrays) {
-    String e = "e: " + value(depth - 1, arrays);
+    String e = "e: " + value(depth - 1, arrays && !flat.contains("d.e"));
     String f = "f: " + scalar();
     return "{" + one(e + ", " + f, e + ", " + f, e, f) + "}";
   }
@@ -109,28 +111,59 @@ final class RandomRequests {
 
   private String condition() {
     String name = "'" + path() + "': ";
-    return switch (random.nextInt(22)) {
-      case 0, 1 -> name + "{" + one("$gt", "$gte", "$lt", "$lte") + ": " + scalar() + "}";
-      case 2 -> name + "{$gte: " + random.nextInt(3) + ", $lt: " + random.nextInt(2, 6) + "}";
-      case 3, 4, 5 -> name + "{$in: [" + list(this::scalar, 0, 4) + "]}";
-      case 6 -> name + "{$ne: " + scalar() + "}";
-      case 7 -> name + "{$exists: " + one("true", "true", "false") + "}";
-      case 8 -> name + "{$not: {" + one("$gt", "$eq") + ": " + scalar() + "}}";
-      case 9 -> name + "{$elemMatch: {$gte: " + random.nextInt(3) + ", $lt: 4}}";
-      case 10 -> "d: {$elemMatch: {e: " + scalar() + ", f: {$gte: " + scalar() + "}}}";
-      case 11 -> name + value(1, true);
-      case 12 -> name + "{$type: '" + one("string", "number", "object", "array", "null") + "'}";
-      case 13, 14 -> common();
-      case 15 -> "$expr: " + comparison("{$literal: " + value(1, true) + "}");
-      case 16 -> "_id: {$in: [" + list(() -> "" + random.nextInt(30), 1, 3) + "]}";
+    return switch (random.nextInt(32)) {
+      case 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11 -> name + "{" + operators() + "}";
+      case 12, 13 -> name + "{$elemMatch: {" + operators() + "}}";
+      case 14 -> "d: {$elemMatch: {e: " + scalar() + ", f: {" + operators() + "}}}";
+      case 15, 16 -> "d: {$elemMatch: {$and: [" + list(this::ofElement, 1, 2) + "]}}";
+      case 17 -> name + value(1, true);
+      case 18, 19, 20 -> common();
+      case 21, 22, 23 -> "$expr: " + expression(2);
+      case 24 ->
+          "_id: {$in: ["
+              + list(() -> "" + random.nextInt(90), 1, random.nextBoolean() ? 3 : 90)
+              + "]}";
+      case 25 -> "$and: [" + list(() -> "{" + name + scalar() + "}", 2, 3) + "]";
+      case 26 -> "$or: [" + list(() -> "{" + name + "{" + operators() + "}}", 1, 3) + "]";
       default -> name + scalar();
+    };
+  }
+
+  private String operators() {
+    return switch (random.nextInt(14)) {
+      case 0, 1 -> one("$gt", "$gte", "$lt", "$lte") + ": " + scalar();
+      case 2, 3 -> "$gte: " + random.nextInt(3) + ", $lt: " + random.nextInt(2, 6);
+      case 4, 5, 6 -> one("$in", "$in", "$nin") + ": [" + list(this::scalar, 0, 4) + "]";
+      case 7, 8 -> "$ne: " + one("null", scalar(), value(1, true));
+      case 9 -> "$exists: " + one("true", "true", "false");
+      case 10 -> "$not: {" + operators() + "}";
+      case 11 -> "$type: '" + one("string", "number", "object", "array", "null") + "'";
+      case 12 -> one("$regex: '^x'", "$regex: 'y'", "$mod: [2, 1]");
+      default -> "$eq: " + scalar();
+    };
+  }
+
+  private String ofElement() {
+    return random.nextInt(3) == 0
+        ? "{" + one("$or", "$or", "$nor") + ": [" + list(this::ofElement, 1, 2) + "]}"
+        : "{" + one("e", "f") + ": {" + operators() + "}}";
+  }
+
+  /** An expression that fails for no document. */
+  private String expression(int depth) {
+    return switch (random.nextInt(depth == 0 ? 4 : 9)) {
+      case 0 -> comparison(one("'$$REMOVE'", "null", "'$" + path() + "'"));
+      case 4, 5, 6 ->
+          "{" + one("$and", "$or") + ": [" + list(() -> expression(depth - 1), 0, 3) + "]}";
+      case 7 -> "{$not: [" + expression(depth - 1) + "]}";
+      default -> comparison("{$literal: " + value(1, true) + "}");
     };
   }
 
   /** An expression that compares a field with the operand. */
   String comparison(String operand) {
     String field = "'$" + path() + "'";
-    String operator = one("$eq", "$eq", "$eq", "$lt", "$lte", "$gt", "$gte", "$in");
+    String operator = one("$eq", "$eq", "$eq", "$ne", "$lt", "$lte", "$gt", "$gte", "$in");
     if (operator.equals("$in")) {
       return "{$in: [" + field + ", [" + operand + ", " + scalar() + "]]}";
     }
@@ -141,7 +174,11 @@ final class RandomRequests {
     Supplier<String> part =
         () ->
             depth > 0 && random.nextInt(4) == 0
-                ? "{$or: [" + list(() -> filter(depth - 1), 2, 3) + "]}"
+                ? "{"
+                    + one("$or", "$or", "$or", "$nor")
+                    + ": ["
+                    + list(() -> filter(depth - 1), 1, 3)
+                    + "]}"
                 : "{" + condition() + "}";
     return "{$and: [" + list(part, 1, random.nextInt(1, 4)) + "]}";
   }
@@ -180,6 +217,7 @@ final class RandomRequests {
       case 2 -> "key: {" + hashed(paths) + "}" + one("", ", sparse: true", ", " + partial);
       case 3 -> "key: {" + key + "}, sparse: true";
       case 4, 5 -> "key: {" + key + "}, " + partial;
+      case 6 -> "key: {" + key + "}, collation: " + IGNORING_CASE;
       default -> "key: {" + key + "}";
     };
   }

@@ -128,7 +128,7 @@ class AggregationsTest {
       textBlock =
           """
           {$match: {_id: {$gte: 294}}} | IXSCAN {"_id": 1} 4 4, IXSCAN {"_id": 1} 2 2
-          {$group: {_id: {$mod: ["$a", 5]}}} | COLLSCAN 0 300, COLLSCAN 0 0
+          {$group: {_id: {$mod: ["$a", 5]}, d: {$first: "$$ROOT"}}} | COLLSCAN 0 300, COLLSCAN 0 0
           {$lookup: {from: "%s", localField: "a", foreignField: "_id", as: "j"}}, {$count: "n"} | COLLSCAN 300 600
           """)
   void eachBatchReportsThePlanAndItsOwnWork(String stages, String expected) {

@@ -88,9 +88,11 @@ class PlannerTest {
   }
 
   @Test
-  void aMultikeyFieldGivesNoOrderAndIsBoundedOnce() {
+  void aMultikeyFieldGivesItsOrderOnlyWithoutBoundsAndIsBoundedOnce() {
     engine.createIndex("{key: {tags: 1}}");
-    assertThat(engine.plan(sorted("{}", "{tags: 1}"))).isEqualTo("SORT < COLLSCAN");
+    assertThat(engine.plan(sorted("{}", "{tags: 1}").withWindow(0, 5)))
+        .isEqualTo("LIMIT < FETCH < IXSCAN tags_1");
+    assertThat(engine.plan(sorted("{tags: 3}", "{tags: 1}"))).startsWith("SORT < FETCH");
     assertThat(engine.plan(query("{tags: 3}"))).isEqualTo("FETCH < IXSCAN tags_1");
     assertThat(engine.find("{tags: {$gt: 10, $lt: 2}}"))
         .containsExactlyInAnyOrderElementsOf(natural("{tags: {$gt: 10, $lt: 2}}"));

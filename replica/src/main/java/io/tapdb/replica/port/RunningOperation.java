@@ -47,6 +47,7 @@ public final class RunningOperation implements Operation {
   private long keysExamined;
 
   private long documentsExamined;
+  private long triedWork;
   private boolean hasSorted;
   private long nowMillis;
   private volatile String message = "";
@@ -340,6 +341,15 @@ public final class RunningOperation implements Operation {
   }
 
   @Override
+  public void tried(long work) {
+    triedWork += work;
+  }
+
+  public long triedWork() {
+    return triedWork;
+  }
+
+  @Override
   public void sorted() {
     hasSorted = true;
   }
@@ -352,6 +362,7 @@ public final class RunningOperation implements Operation {
   public void forgetExamined() {
     keysExamined = 0;
     documentsExamined = 0;
+    triedWork = 0;
     hasSorted = false;
   }
 

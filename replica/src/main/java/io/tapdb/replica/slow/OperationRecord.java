@@ -149,6 +149,9 @@ public final class OperationRecord {
           .put("keysExamined", operation.keysExamined())
           .put("docsExamined", operation.documentsExamined());
     }
+    if (operation.triedWork() > 0) {
+      into.put("planningExamined", operation.triedWork());
+    }
     if (operation.hasSorted()) {
       into.put("hasSortStage", true);
     }

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.filter;
+
+import io.tapdb.document.WorkMeter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Brings a filter into the form that the planner reads. It matches the same documents, but gives no
+ * array positions.
+ *
+ * <ul>
+ *   <li>An {@code $expr} is taken apart ({@link ExpressionParts}).
+ *   <li>A negation moves down to the conditions on paths.
+ *   <li>What is always true or always false, such as an empty {@code $in}, is folded away, and so
+ *       is a list that has one arm left. A repeated condition stands once.
+ *   <li>An {@code $or} inside {@code $elemMatch} also stands outside it.
+ * </ul>
+ *
+ * <p>The parser has read an {@code $or} of values as {@code $in} already ({@link ListedOr}).
+ */
+public final class NormalForm {
+  /** Conjuncts are compared in pairs only up to this number. */
+  private static final int MAX_COMPARED = 16;
+
+  /** The most bytes that the copies of an {@code $elemMatch} for its branches may have. */
+  private static final int MAX_COPIED_BYTES = 64 << 10;
+
+  private NormalForm() {}
+
+  /** The normal form; a filter that has it is returned itself. */
+  public static Filter of(Filter filter, WorkMeter meter) {
+    meter.pass(0);
+    if (filter instanceof PathFilter leaf) {
+      return ofLeaf(leaf, meter);
+    }
+    if (filter instanceof ExpressionFilter expression) {
+      return expression.parts();
+    }
+    if (!(filter instanceof LogicalFilter || filter instanceof Not)) {
+      return filter;
+    }
+    List<Filter> parts = new ArrayList<>(filter.children().size());
+    filter.children().forEach(child -> parts.add(of(child, meter)));
+    if (filter instanceof Nor || filter instanceof Not) {
+      return negated(combined(parts, false, meter), meter);
+    }
+    Filter combined = combined(parts, filter instanceof And, meter);
+    return combined.getClass() == filter.getClass() && combined.children().equals(filter.children())
+        ? filter
+        : combined;
+  }
+
+  private static Filter ofLeaf(PathFilter leaf, WorkMeter meter) {
+    ValueMatcher test = leaf.test() instanceof ElemMatchValue each ? each.test() : leaf.test();
+    if (test instanceof InList && test.argument().doc().isEmpty()) {
+      return Always.of(leaf.isNegated());
+    }
+    if (leaf.elementFilter() == null) {
+      return leaf;
+    }
+    Filter inner = of(leaf.elementFilter(), meter);
+    if (inner == Always.FALSE) {
+      return inner;
+    }
+    meter.pass(leaf.argument().length());
+    PathFilter normal = inner == leaf.elementFilter() ? leaf : leaf.withElements(inner);
+    Filter outside = branchesOutside(normal, meter);
+    return outside == null ? normal : new And(List.of(normal, outside), meter);
+  }
+
+  /** An {@code $elemMatch} for each branch of its first {@code $or}; null if there is none. */
+  private static Filter branchesOutside(PathFilter leaf, WorkMeter meter) {
+    Filter inner = leaf.elementFilter();
+    List<Filter> beside = new ArrayList<>(inner instanceof And ? inner.children() : List.of(inner));
+    Filter or = beside.stream().filter(Or.class::isInstance).findFirst().orElse(null);
+    if (or == null || (long) or.children().size() * leaf.argument().length() > MAX_COPIED_BYTES) {
+      return null;
+    }
+    beside.remove(or);
+    List<Filter> branches = new ArrayList<>();
+    for (Filter branch : or.children()) {
+      List<Filter> all = new ArrayList<>(beside);
+      all.add(branch);
+      branches.add(leaf.withElements(LogicalFilter.and(all, meter)));
+    }
+    return new Or(branches, meter);
+  }
+
+  /** The conjunction or disjunction of filters in normal form. */
+  static Filter combined(List<Filter> parts, boolean all, WorkMeter meter) {
+    Always neutral = Always.of(all);
+    Always decisive = Always.of(!all);
+    List<Filter> kept = new ArrayList<>(parts.size());
+    for (Filter given : parts) {
+      Filter part =
+          given instanceof FieldComparison each && each.isImpossible() ? Always.FALSE : given;
+      if (part != neutral) {
+        kept.add(part);
+      }
+    }
+    if (kept.isEmpty()) {
+      return neutral;
+    }
+    Filter whole = all ? LogicalFilter.and(kept, meter) : LogicalFilter.or(kept, meter);
+    boolean decided = kept.contains(decisive);
+    if (kept.size() > 1 && whole.children().size() <= MAX_COMPARED) {
+      List<Filter> once = withoutRepeats(whole.children(), meter);
+      decided |= once == null;
+      if (once != null && once.size() < whole.children().size()) {
+        whole = all ? LogicalFilter.and(once, meter) : LogicalFilter.or(once, meter);
+      }
+    }
+    // a search is refused without its index, and gives its rows metadata
+    return decided && SearchFilters.of(whole).isEmpty() ? decisive : whole;
+  }
+
+  /** Each condition once; null if there are a condition and its negation. */
+  private static List<Filter> withoutRepeats(List<Filter> parts, WorkMeter meter) {
+    List<Filter> once = new ArrayList<>(parts.size());
+    for (Filter part : parts) {
+      PathFilter earlier = part instanceof PathFilter leaf ? like(leaf, once, meter) : null;
+      if (earlier == null) {
+        once.add(part);
+      } else if (earlier.isNegated() != ((PathFilter) part).isNegated()) {
+        return null;
+      }
+    }
+    return once;
+  }
+
+  private static PathFilter like(PathFilter leaf, List<Filter> others, WorkMeter meter) {
+    for (Filter other : others) {
+      if (other instanceof PathFilter earlier && earlier.path().text().equals(leaf.path().text())) {
+        meter.pass(leaf.argument().length());
+        if (earlier.testsLike(leaf)) {
+          return earlier;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** The negation of a filter in normal form. */
+  static Filter negated(Filter filter, WorkMeter meter) {
+    meter.pass(0);
+    if (filter instanceof Always) {
+      return Always.of(filter == Always.FALSE);
+    }
+    if (filter instanceof PathFilter leaf) {
+      return leaf.opposite();
+    }
+    if (filter instanceof FieldComparison comparison) {
+      return comparison.opposite();
+    }
+    if (filter instanceof Not) {
+      return filter.children().getFirst();
+    }
+    if (filter instanceof Or || (filter instanceof And && Filters.cannotFail(filter))) {
+      List<Filter> parts = filter.children().stream().map(each -> negated(each, meter)).toList();
+      return combined(parts, filter instanceof Or, meter);
+    }
+    return new Not(filter);
+  }
+}

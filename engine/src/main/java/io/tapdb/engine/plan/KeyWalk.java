@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The position of a running scan in the ranges of an index. It outlasts a change of the snapshot,
+ * and can skip ahead.
+ */
+final class KeyWalk {
+  /** After a step has fallen short, so many bounds are sought without trying one. */
+  private static final int SEEKS_WITHOUT_STEP = 8;
+
+  private final Reader reader;
+  private final int table;
+  private final IndexBounds bounds;
+  private final boolean backward;
+  private final StageStats stats;
+  private List<KeyRange> ranges;
+  private int position;
+
+  /** The range at that position, once it has been opened. */
+  private KeyRange range;
+
+  private EntryCursor cursor;
+  private int snapshot;
+
+  /** The key or the bound after which the walk goes on within the range; null at its start. */
+  private byte[] last;
+
+  /** The bound that the next step should reach, or null. */
+  private byte[] target;
+
+  private int seeksLeft;
+
+  KeyWalk(Reader reader, int table, IndexBounds bounds, boolean backward, StageStats stats) {
+    this.reader = reader;
+    this.table = table;
+    this.bounds = bounds;
+    this.backward = backward;
+    this.stats = stats;
+  }
+
+  /** Moves to the next key; false at the end. Each key and each empty range counts as a row. */
+  boolean next() {
+    reader.tick();
+    while (true) {
+      if (cursor != null && snapshot != reader.number()) {
+        closeCursor();
+      }
+      if (cursor == null && !open()) {
+        return false;
+      }
+      if (!cursor.next()) {
+        boolean wasEmpty = last == null;
+        endRange();
+        if (wasEmpty) {
+          reader.tick();
+        }
+        continue;
+      }
+      last = cursor.key();
+      stats.keysExamined++;
+      byte[] bound = target;
+      target = null;
+      if (bound == null || (Arrays.compareUnsigned(last, bound) < 0) == backward) {
+        return true;
+      }
+      seeksLeft = SEEKS_WITHOUT_STEP;
+      seek(bound);
+      reader.tick();
+    }
+  }
+
+  byte[] key() {
+    return last;
+  }
+
+  byte[] value() {
+    return cursor.value();
+  }
+
+  /**
+   * Passes over the keys before a bound, which is no key. Often the next key lies beyond it
+   * already, and a seek costs far more than a step.
+   */
+  void skipTo(byte[] bound) {
+    if (!range.contains(bound)) {
+      endRange();
+    } else if (seeksLeft > 0) {
+      seeksLeft--;
+      seek(bound);
+    } else {
+      target = bound;
+    }
+  }
+
+  private void seek(byte[] bound) {
+    last = bound;
+    stats.seeks++;
+    cursor.seek(bound);
+  }
+
+  private void endRange() {
+    closeCursor();
+    last = null;
+    target = null;
+    position++;
+  }
+
+  private boolean open() {
+    if (ranges == null) {
+      ranges = backward ? bounds.ranges().reversed() : bounds.ranges();
+    }
+    if (position >= ranges.size()) {
+      return false;
+    }
+    range = ranges.get(position);
+    KeyRange left = range;
+    if (last != null) {
+      left =
+          backward
+              ? new KeyRange(range.low(), last)
+              : new KeyRange(Arrays.copyOf(last, last.length + 1), range.high());
+      if (left.isEmpty()) {
+        endRange();
+        return open();
+      }
+    }
+    stats.seeks++;
+    snapshot = reader.number();
+    cursor = reader.scan(table, left, backward);
+    return true;
+  }
+
+  void closeCursor() {
+    if (cursor != null) {
+      reader.close(cursor);
+      cursor = null;
+    }
+  }
+}

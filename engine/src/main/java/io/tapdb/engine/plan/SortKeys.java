@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.plan;
+
+import io.tapdb.document.Rows;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.KeyReader;
+import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.sort.KeyedDoc;
+import io.tapdb.document.sort.SortPattern;
+import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.IndexField;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/**
+ * Sorts rows by the values in their index keys, so that only the documents which the query returns
+ * have to be read.
+ */
+public record SortKeys(SortRows sort, Order order) implements PlanNode {
+  /** Where keys have the values of a sort. */
+  public static final class Order {
+    /** For each index that rows come from, its field for each part of the pattern. */
+    private final IdentityHashMap<IndexEntry, int[]> fields = new IdentityHashMap<>();
+
+    /** For each index whose strings are in another order, how its values are read. */
+    private final IdentityHashMap<IndexEntry, KeyDocuments> values = new IdentityHashMap<>();
+
+    private Order() {}
+
+    /** The order for the rows of a step; null unless all come with keys that have its values. */
+    public static Order of(PlanNode keys, SortPattern pattern, Collation collation) {
+      Order order = new Order();
+      for (PlanNode scan : keys instanceof Union ? keys.inputs() : List.of(keys)) {
+        int[] own = scan instanceof IndexScan ? fieldsOf(pattern, scan.index()) : null;
+        if (own == null) {
+          return null;
+        }
+        order.fields.put(scan.index(), own);
+        if (!scan.index().collation().equals(collation)) {
+          Dependencies needed = new Dependencies();
+          pattern.parts().forEach(part -> needed.add(part.path().text()));
+          order.values.put(scan.index(), KeyDocuments.of(scan.index(), needed, path -> false));
+        }
+      }
+      // the two ways to make a sort key give different bytes
+      return order.values.isEmpty() || order.values.size() == order.fields.size() ? order : null;
+    }
+
+    private static int[] fieldsOf(SortPattern pattern, IndexEntry index) {
+      int[] fields = new int[pattern.parts().size()];
+      for (int i = 0; i < fields.length; i++) {
+        SortPattern.Part part = pattern.parts().get(i);
+        fields[i] = part.metadata() == null ? IndexField.holding(part.path(), index.fields()) : -1;
+        if (fields[i] < 0 || index.isMultikey(fields[i]) || pattern.isComputed()) {
+          return null;
+        }
+      }
+      return fields;
+    }
+  }
+
+  @Override
+  public String stage() {
+    return sort.stage();
+  }
+
+  @Override
+  public void describe(DocWriter into) {
+    sort.describe(into);
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return sort.inputs();
+  }
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Sorting(reader);
+  }
+
+  /** The encoded values of the sort, each in its direction. */
+  private byte[] sortKey(Row row) {
+    List<IndexField> all = row.index.fields();
+    KeyReader values = new KeyReader(row.key, row.types);
+    int[] starts = new int[all.size() + 1];
+    for (int i = 0; i < all.size(); i++) {
+      starts[i + 1] = values.skip(all.get(i).descending());
+    }
+    int[] own = order.fields.get(row.index);
+    KeyWriter key = new KeyWriter();
+    for (int i = 0; i < own.length; i++) {
+      byte[] value = Arrays.copyOfRange(row.key, starts[own[i]], starts[own[i] + 1]);
+      if (all.get(own[i]).descending() != sort.pattern().parts().get(i).descending()) {
+        for (int at = 0; at < value.length; at++) {
+          value[at] = (byte) ~value[at];
+        }
+      }
+      key.raw(value);
+    }
+    return key.end().toByteArray();
+  }
+
+  private final class Sorting extends Stage {
+    private final Reader reader;
+    private final List<IndexEntry> indexes = new ArrayList<>(1);
+    private final IdentityHashMap<IndexEntry, Integer> numbers = new IdentityHashMap<>();
+    private Rows sorted;
+    private int snapshot;
+
+    Sorting(Reader reader) {
+      super(SortKeys.this, List.of(sort.input().open(reader)));
+      this.reader = reader;
+    }
+
+    @Override
+    protected boolean advance(Row row) {
+      if (sorted == null) {
+        snapshot = reader.number();
+        sorted = sort.sorted(input(), reader, (each, sorter) -> sorter.add(packed(each)));
+      }
+      for (Doc next = sorted.next(); next != null; next = sorted.next()) {
+        row.index = indexes.get(next.get("i").int32());
+        row.recordId = next.get("r").int64();
+        row.key = next.get("k").binaryData();
+        row.types = null;
+        row.document = null;
+        // the key of a changed document says neither that it matches nor where it belongs
+        if (snapshot == reader.number() || reader.stillHas(row)) {
+          return true;
+        }
+        reader.operation().meter().step();
+      }
+      return false;
+    }
+
+    private KeyedDoc packed(Row row) {
+      if (numbers.putIfAbsent(row.index, indexes.size()) == null) {
+        indexes.add(row.index);
+      }
+      DocWriter packed = new DocWriter(row.key.length + 40);
+      packed.put("i", numbers.get(row.index)).put("r", row.recordId);
+      KeyDocuments values = order.values.get(row.index);
+      byte[] key =
+          values == null ? sortKey(row) : sort.pattern().keyOf(values.of(row, reader, stats));
+      return new KeyedDoc(key, packed.put("k", Value.binary(0, row.key)).build());
+    }
+
+    @Override
+    public void close() {
+      if (sorted != null) {
+        sorted.close();
+      }
+      super.close();
+    }
+  }
+}

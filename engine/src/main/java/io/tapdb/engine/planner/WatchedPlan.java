@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.RecordIdSet;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs the plan that was chosen among rivals, and watches it. A key that gives no result is waste.
+ * When that has grown, the plans are tried again with the values of this query, and a better one
+ * takes over; it leaves out the rows that have been returned. Opened only once.
+ */
+final class WatchedPlan implements PlanNode {
+  /** After so many rows, to remember them costs more than a late change of plans is worth. */
+  private static final int MAX_RETURNED = 100_000;
+
+  private final PlanSelection selection;
+  private final PlanTrial trial;
+  private final boolean sorted;
+  private Candidate current;
+  private PlanNode inOrder;
+
+  /** The waste at which it is doubted next. */
+  private long tolerated;
+
+  /** Whether no trial has seen the values of this query yet. */
+  private boolean untried;
+
+  /**
+   * Wraps a plan.
+   *
+   * @param sorted whether the query asks for an order
+   */
+  WatchedPlan(
+      Candidate first, long tolerated, boolean untried, boolean sorted, PlanSelection selection) {
+    this.current = first;
+    this.inOrder = first.inOrder(first.rows());
+    this.tolerated = tolerated;
+    this.untried = untried;
+    this.sorted = sorted;
+    this.selection = selection;
+    this.trial = selection.trial();
+  }
+
+  @Override
+  public String stage() {
+    return "CACHED_PLAN";
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(inOrder);
+  }
+
+  @Override
+  public Stage open(Reader reader) {
+    return new Watched(reader);
+  }
+
+  private final class Watched extends Stage {
+    private final Reader reader;
+    private final RecordIdSet returned;
+    private boolean watching = true;
+    private int snapshot;
+
+    /** What the reader had examined when the current plan began. */
+    private long examinedBefore;
+
+    /** The work of the current plan in earlier batches, which has been reported. */
+    private long earlierKeys;
+
+    private long earlierDocuments;
+
+    Watched(Reader reader) {
+      super(WatchedPlan.this, new ArrayList<>(List.of(inOrder.open(reader))));
+      this.reader = reader;
+      this.returned = new RecordIdSet(memory(reader));
+      this.examinedBefore = reader.examined();
+      reader.after(tolerated, this::look);
+    }
+
+    private void look() {
+      // in another snapshot, a rival may have rows that belong before those returned
+      if (!watching || (sorted && stats.advanced > 0 && snapshot != reader.number())) {
+        return;
+      }
+      long spent = reader.examined() - examinedBefore;
+      long found = input().returnedBy(current.rows());
+      long waste = spent - trial.neededOf(current, found);
+      if (waste <= tolerated) {
+        reader.after(Math.max(tolerated - waste, tolerated / 2), this::look);
+        return;
+      }
+      PlanTrial.Outcome best =
+          untried && found < trial.firstBatch(current)
+              ? trial.begin(reader, current).getFirst()
+              : trial.challenge(reader, current, spent);
+      Candidate winner = best.isDecided() ? best.candidate() : current;
+      selection.retried(winner, best.examined(), winner == current);
+      untried = false;
+      watching = best.progress() != PlanTrial.Progress.FINISHED;
+      tolerated = PlanTrial.GROWTH * waste;
+      reader.after(tolerated - waste, this::look);
+      if (winner != current) {
+        current = winner;
+        throw new OutOfWork();
+      }
+    }
+
+    @Override
+    protected boolean advance(Row row) {
+      while (true) {
+        try {
+          boolean found = input().next(row);
+          if (found && watching) {
+            remember(row);
+          }
+          return found;
+        } catch (OutOfWork stopped) {
+          changePlan();
+        }
+      }
+    }
+
+    private void remember(Row row) {
+      snapshot = stats.advanced == 0 ? reader.number() : snapshot;
+      watching = row.recordId != 0 && stats.advanced < MAX_RETURNED;
+      returned.add(row.recordId);
+    }
+
+    /** As in MongoDB, a plan that is given up within its first batch counts as part of a trial. */
+    private void changePlan() {
+      stats.keysExamined += earlierKeys;
+      stats.docsExamined += earlierDocuments;
+      long work = input().keysExamined() + input().docsExamined();
+      reader.operation().tried(work - earlierKeys - earlierDocuments);
+      earlierKeys = 0;
+      earlierDocuments = 0;
+      input().close();
+      examinedBefore = reader.examined();
+      PlanNode rows = current.rows();
+      inOrder = current.inOrder(stats.advanced == 0 ? rows : new NotReturned(rows, returned));
+      inputs().set(0, inOrder.open(reader));
+    }
+
+    @Override
+    public void detach() {
+      earlierKeys = input().keysExamined();
+      earlierDocuments = input().docsExamined();
+      super.detach();
+    }
+  }
+
+  /** The rows of a step that another has not returned before. */
+  private record NotReturned(PlanNode input, RecordIdSet returned) implements PlanNode {
+    @Override
+    public String stage() {
+      return "UNIQUE";
+    }
+
+    @Override
+    public List<PlanNode> inputs() {
+      return List.of(input);
+    }
+
+    @Override
+    public Stage open(Reader reader) {
+      return new Stage(this, List.of(input.open(reader))) {
+        @Override
+        protected boolean advance(Row row) {
+          boolean found = input().next(row);
+          while (found && returned.contains(row.recordId)) {
+            found = input().next(row);
+          }
+          return found;
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import io.tapdb.engine.plan.Fetch;
+import io.tapdb.engine.plan.LimitRows;
+import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SkipRows;
+
+/**
+ * Which of the rows in order a query returns.
+ *
+ * @param limit 0 for all
+ */
+public record Window(long skip, long limit) {
+  public static final Window ALL = new Window(0, 0);
+
+  /** The steps that take them; the documents of skipped rows are not fetched. */
+  PlanNode over(PlanNode inOrder, boolean fetches) {
+    PlanNode root = skip > 0 ? new SkipRows(inOrder, skip) : inOrder;
+    root = fetches ? new Fetch(root, null) : root;
+    return limit > 0 ? new LimitRows(root, limit) : root;
+  }
+
+  /** The number of rows to find, including skipped ones. */
+  long wanted() {
+    return limit == 0 || limit > Long.MAX_VALUE - skip ? Long.MAX_VALUE : skip + limit;
+  }
+
+  /** How many of so many rows are returned. */
+  long returnedOf(long rows) {
+    return Math.max(0, Math.min(rows, wanted()) - skip);
+  }
+}
