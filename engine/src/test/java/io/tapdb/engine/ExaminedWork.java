@@ -4,6 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +14,25 @@ public final class ExaminedWork implements Operation {
   public long keys;
   public long documents;
 
+  /** The work of trials, and of plans that were given up. */
+  public long tried;
+
+  public boolean sorts;
+  public String plan;
+
   /** Runs an aggregation to its end, in batches of 50. */
   public List<String> aggregate(TestEngine engine, AggregateRequest request) {
+    return drain(engine.engine().reads().aggregate(request, this));
+  }
+
+  /** The same for a query. */
+  public List<String> find(TestEngine engine, FindRequest request) {
+    return drain(engine.engine().reads().find(request, false, this));
+  }
+
+  private List<String> drain(QueryCursor cursor) {
     List<String> results = new ArrayList<>();
-    try (QueryCursor cursor = engine.engine().reads().aggregate(request, this)) {
+    try (cursor) {
       int before;
       do {
         before = results.size();
@@ -31,6 +47,21 @@ public final class ExaminedWork implements Operation {
 
   @Override
   public void checkForInterrupt() {}
+
+  @Override
+  public void tried(long work) {
+    tried += work;
+  }
+
+  @Override
+  public void sorted() {
+    sorts = true;
+  }
+
+  @Override
+  public void plan(Object chosen) {
+    plan = chosen.toString();
+  }
 
   @Override
   public void examined(long moreKeys, long moreDocuments) {

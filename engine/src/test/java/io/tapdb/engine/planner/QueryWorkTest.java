@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import static io.tapdb.document.QueryFixture.table;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.ExaminedWork;
+import io.tapdb.engine.Reads;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.QueryCursor;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How many keys and documents queries examine, and that they find what a scan finds. */
+class QueryWorkTest {
+  private static final Value NATURAL = Value.of(Json.parse("{$natural: 1}"));
+  private static final Collation ENGLISH = Collation.of(Value.of(Json.parse("{locale: 'en'}")));
+
+  private final TestEngine engine = new TestEngine();
+
+  @BeforeEach
+  void fill() {
+    engine.insert(IntStream.range(0, 800).mapToObj(QueryWorkTest::document).toList());
+  }
+
+  private static Doc document(int i) {
+    return Json.parse(
+        """
+        {_id: %d, zone: %d, at: %d, name: 'Name%d', gone: %s, %s tags: [%s],
+         items: [{k: %d, v: %d}, {k: 9, v: 900}], x: %d}
+        """
+            .formatted(
+                i,
+                i % 4,
+                i,
+                i,
+                i % 100 == 0 ? i : null,
+                i % 100 == 0 ? "rare: " + i + "," : "",
+                i % 100 == 0 ? "'stock', 'gold'" : i % 2 == 0 ? "'stock'" : "",
+                i % 3,
+                i,
+                i % 10));
+  }
+
+  private void index(String... keys) {
+    Stream.of(keys).forEach(key -> engine.createIndex("{key: " + key + "}"));
+  }
+
+  /** Table rows: the filter, the number of results, the most keys, the most documents. */
+  private void examines(String text, UnaryOperator<FindRequest> options) {
+    for (String[] row : table(text)) {
+      FindRequest request = options.apply(TestEngine.query(row[0]));
+      ExaminedWork work = new ExaminedWork();
+      assertThat(work.find(engine, request))
+          .as(row[0])
+          .hasSize(Integer.parseInt(row[1]))
+          .containsExactlyInAnyOrderElementsOf(engine.find(request.withHint(NATURAL)));
+      assertThat(work.keys).as("keys of " + row[0]).isLessThanOrEqualTo(Long.parseLong(row[2]));
+      assertThat(work.documents).as(row[0]).isLessThanOrEqualTo(Long.parseLong(row[3]));
+    }
+  }
+
+  private void examines(String text) {
+    examines(text, request -> request);
+  }
+
+  private static UnaryOperator<FindRequest> top(int count, String sort) {
+    return request -> request.withSort(Json.parse(sort)).withWindow(0, count);
+  }
+
+  @Test
+  void theExpressionsOfMappersUseIndexes() {
+    index("{at: 1}", "{name: 1}", "{tags: 1}");
+    examines(
+        """
+        {$expr: {$or: [{$eq: ["$_id", 5]}]}} | 1 | 1 | 1
+        {$expr: {$and: [{$or: [{$eq: ["$at", {$literal: 5}]}, {$eq: ["$at", 7]}]}, {$ne: ["$at", "$$REMOVE"]}]}} | 2 | 2 | 2
+        {$expr: {$or: [{$eq: ["$at", 5]}, {$eq: ["Name7", "$name"]}]}} | 2 | 2 | 2
+        {$expr: {$not: [{$gte: ["$$ROOT.at", 3]}]}} | 3 | 3 | 3
+        {$expr: {$or: [{$eq: ["$at", 0]}, {$and: [{$lt: ["$at", 3]}, {$divide: [1, "$at"]}]}]}} | 3 | 3 | 3
+        {$expr: {$in: ["gold", {$ifNull: ["$tags", []]}]}} | 8 | 8 | 8
+        {$expr: {$eq: ["$tags", "gold"]}} | 0 | 8 | 8
+        """);
+  }
+
+  @Test
+  void anExpressionImpliesTheFilterOfAPartialIndex() {
+    index("{at: 1}, partialFilterExpression: {at: {$lt: 100}}");
+    index("{rare: 1}, partialFilterExpression: {rare: {$exists: true}}");
+    examines(
+        """
+        {$expr: {$eq: ["$at", 5]}} | 1 | 1 | 1
+        {$expr: {$eq: ["$rare", 200]}} | 1 | 1 | 1
+        {$expr: {$lt: ["$at", 5]}} | 5 | 0 | 800
+        """);
+  }
+
+  @Test
+  void whatIsNotNullIsFoundInEveryKindOfIndex() {
+    index("{gone: -1, at: 1}", "{rare: 1}, sparse: true");
+    examines(
+        """
+        {gone: {$ne: null}} | 8 | 8 | 8
+        {gone: {$nin: [null, 0]}} | 7 | 7 | 7
+        {$nor: [{gone: null}]} | 8 | 8 | 8
+        {rare: {$ne: null}} | 8 | 8 | 8
+        {rare: {$exists: true}} | 8 | 8 | 8
+        """);
+    examines("{gone: {$ne: null}} | 5 | 5 | 5", top(5, "{gone: 1}"));
+    engine.dropIndex("*");
+    index("{'$**': 1}");
+    examines("{rare: {$ne: null}} | 8 | 8 | 8");
+  }
+
+  @Test
+  void emptyListsAndListsOfOneArmAreFoldedAway() {
+    index("{at: 1}");
+    examines(
+        """
+        {x: {$in: []}} | 0 | 0 | 0
+        {x: 1, $nor: [{x: 1}]} | 0 | 0 | 0
+        {$or: [{at: 5}, {x: {$in: []}}, {items: {$elemMatch: {k: {$all: []}}}}]} | 1 | 1 | 1
+        {$nor: [{at: {$gte: 3}}], x: {$nin: []}} | 3 | 3 | 3
+        {$nor: [{at: {$not: {$gte: 1, $lt: 3}}}]} | 2 | 2 | 2
+        """);
+  }
+
+  @Test
+  void aScanSeeksToTheNextPossibleKeyInBothDirections() {
+    index("{zone: 1, at: -1}");
+    String rows =
+        """
+        {zone: {$ne: 1}, at: {$lt: 8}} | 6 | 14 | 6
+        {zone: {$gte: 0}, at: {$in: [3, 400, 401]}} | 3 | 20 | 3
+        {zone: {$gte: 0}, $or: [{at: {$lt: 2}}, {at: {$gt: 797}}]} | 4 | 16 | 4
+        {at: {$gte: 400, $lt: 404}} | 4 | 18 | 4
+        """;
+    examines(rows);
+    examines(rows, top(0, "{zone: -1, at: 1}"));
+  }
+
+  @Test
+  void anIndexWhoseFirstFieldHasManyValuesIsNotSkippedThrough() {
+    index("{name: 1, x: 1}");
+    examines("{x: 3} | 80 | 0 | 800");
+  }
+
+  @Test
+  void eachConditionOnAnArrayIsTried() {
+    index("{tags: 1}", "{'items.v': 1}", "{'items.k': 1, 'items.v': 1}");
+    examines(
+        """
+        {tags: {$all: ["stock", "gold"]}} | 8 | 8 | 8
+        {tags: {$all: ["gold", "stock"]}} | 8 | 8 | 8
+        {tags: null} | 0 | 0 | 0
+        {"items.v": {$gte: 0, $lt: 5}} | 5 | 5 | 5
+        {items: {$elemMatch: {v: {$gte: 400, $lt: 405}}}} | 5 | 5 | 5
+        {items: {$elemMatch: {k: 1, v: {$gte: 400, $lt: 406}}}} | 2 | 2 | 2
+        {items: {$elemMatch: {$or: [{v: {$lt: 2}}, {v: 700}]}}} | 3 | 3 | 3
+        {items: {$elemMatch: {$or: [{v: 2}, {k: 7}]}}} | 1 | 1 | 1
+        """);
+    engine.insert("{_id: 800, items: [{v: [0, 999]}]}");
+    examines("{items: {$elemMatch: {v: {$gte: 400, $lt: 405}}}} | 6 | 410 | 410");
+  }
+
+  @Test
+  void anArrayGivesTheOrderOfItsLeastElements() {
+    index("{'items.v': 1}");
+    examines("{} | 3 | 3 | 3\n{'items.v': 900} | 3 | 3 | 3", top(3, "{'items.v': 1}"));
+  }
+
+  @Test
+  void keysAreFilteredAndSortedBeforeDocumentsAreRead() {
+    index("{name: 1}", "{zone: 1, at: 1, gone: 1, x: 1}");
+    examines(
+        """
+        {name: /^name123$/i} | 1 | 800 | 1
+        {zone: 0, at: {$mod: [400, 0]}, gone: {$ne: 400}} | 1 | 200 | 1
+        {zone: 0, $or: [{at: 4}, {x: 7}, {gone: 100}], name: {$ne: "x"}} | 2 | 200 | 2
+        """);
+    examines("{zone: {$lt: 2}} | 5 | 400 | 5", top(5, "{gone: -1, at: 1}"));
+    UnaryOperator<FindRequest> english = request -> request.withCollation(ENGLISH);
+    examines("{name: /^Name12/} | 11 | 11 | 11", english);
+    examines("{name: {$ne: null}} | 5 | 800 | 5", english.andThen(top(5, "{name: -1}"))::apply);
+  }
+
+  @Test
+  void aSortOfKeysLeavesOutWhatChangesBeforeItsBatch() {
+    index("{zone: 1, x: 1, at: 1}");
+    FindRequest request = top(4, "{at: -1}").apply(TestEngine.query("{zone: 3, x: {$gt: 0}}"));
+    QueryCursor cursor = engine.engine().reads().find(request, false, Operation.UNSTOPPABLE);
+    cursor.fill(DocWriter.array(), new QueryCursor.Batch(1, 1 << 20), Operation.UNSTOPPABLE);
+    cursor.detach();
+    engine.update("{_id: 791}", "{$set: {zone: 0}}", false, false);
+    assertThat(engine.drain(cursor))
+        .extracting(each -> Json.parse(each).get("_id").int32())
+        .containsExactly(795, 787);
+  }
+
+  @Test
+  void eachBranchTakesItsOwnBestIndexAndEqualScansAreShared() {
+    index("{zone: 1}", "{at: 1}", "{name: 1}");
+    examines(
+        """
+        {$or: [{zone: {$lt: 9}, at: {$lt: 2}}, {zone: {$lt: 0}, at: {$gt: 0}}, {name: "Name9"}]} | 3 | 3 | 3
+        {$or: [{zone: 1, x: 1}, {zone: 1, x: 3}, {zone: 1, gone: 7}, {name: "Name8"}]} | 81 | 201 | 201
+        """);
+    String ids = IntStream.range(0, 400).boxed().toList().toString();
+    examines("{_id: {$in: " + ids + "}, name: 'Name3'} | 1 | 1 | 1");
+  }
+
+  @Test
+  void countsAndGroupsOfIndexedFieldsReadOnlyKeys() {
+    index("{at: 1, x: 1}", "{zone: 1, at: -1}", "{tags: 1}", "{rare: 1}, sparse: true");
+    ExaminedWork work = new ExaminedWork();
+    Reads reads = engine.engine().reads();
+    assertThat(reads.count(TestEngine.query("{x: 3}"), work)).isEqualTo(80);
+    assertThat(reads.count(TestEngine.query("{$and: [{}]}"), work)).isEqualTo(800);
+    String group = "[{$group: {_id: '$x', n: {$sum: '$at'}}}]";
+    assertThat(work.aggregate(engine, TestEngine.pipeline(group, Value.MISSING))).hasSize(10);
+    assertThat(List.of(work.keys, work.documents)).containsExactly(1600L, 0L);
+
+    ExaminedWork jumps = new ExaminedWork();
+    FindRequest ranges = TestEngine.query("{zone: {$gte: 0}, at: {$gt: 100}}");
+    assertThat(reads.distinct(ranges, "zone", jumps).doc().size()).isEqualTo(4);
+    assertThat(reads.distinct(TestEngine.query("{}"), "rare", jumps).doc().size()).isEqualTo(8);
+    engine.delete("{tags: []}", true);
+    assertThat(reads.distinct(TestEngine.query("{}"), "tags", jumps).doc().size()).isEqualTo(2);
+    assertThat(jumps.keys).isLessThan(20);
+    assertThat(jumps.documents).isZero();
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.ExaminedWork;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.FindRequest;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a plan costs that was chosen for other values, or by its first results. */
+class WatchedPlanTest {
+  private static final Value NATURAL = Value.of(Json.parse("{$natural: 1}"));
+
+  private final TestEngine engine = new TestEngine();
+
+  @BeforeEach
+  void fill() {
+    String row = "{_id: %d, shop: %d, state: %d, a: %d, b: %d, x: %d}";
+    engine.insert(
+        IntStream.range(0, 3000)
+            .mapToObj(
+                i -> row.formatted(i, i % 500 == 1 ? 1 : 0, i % 100 == 0 ? 1 : 0, i, i, i % 20))
+            .map(Json::parse)
+            .toList());
+    Stream.of("shop", "state", "a", "b")
+        .forEach(key -> engine.createIndex("{key: {" + key + ": 1}}"));
+  }
+
+  private ExaminedWork run(FindRequest request) {
+    ExaminedWork work = new ExaminedWork();
+    List<String> expected = engine.find(request.withHint(NATURAL));
+    List<String> found = work.find(engine, request);
+    assertThat(request.sort().isEmpty() ? found.stream().sorted().toList() : found)
+        .isEqualTo(request.sort().isEmpty() ? expected.stream().sorted().toList() : expected);
+    return work;
+  }
+
+  private ExaminedWork run(String filter) {
+    return run(TestEngine.query(filter));
+  }
+
+  @Test
+  void queriesOfSkewedValuesInTurnEachGetTheirIndex() {
+    for (int turn = 0; turn < 3; turn++) {
+      ExaminedWork large = run("{shop: 0, state: 1}");
+      assertThat(large.plan).isEqualTo("IXSCAN {\"state\": 1}");
+      assertThat(large.documents).isEqualTo(30);
+      assertThat(large.tried).isLessThan(800);
+      ExaminedWork small = run("{shop: 1, state: 0}");
+      assertThat(small.plan).isEqualTo("IXSCAN {\"shop\": 1}");
+      assertThat(small.documents).isEqualTo(6);
+      assertThat(small.tried).isLessThan(800);
+    }
+    assertThat(run("{shop: 1, state: 0}").tried).isZero();
+  }
+
+  @Test
+  void aPlanThatTurnsBadAfterSomeBatchesIsReplacedAndNoRowComesTwice() {
+    run("{a: {$lt: 5}, b: {$lt: 3000}}");
+    ExaminedWork work = run("{a: {$lt: 3000}, b: {$lt: 170}}");
+    assertThat(work.plan).isEqualTo("IXSCAN {\"b\": 1}");
+    assertThat(work.documents).isLessThan(400);
+  }
+
+  @Test
+  void theRivalKeepsTheOrderAndThePlaceOfASkip() {
+    Function<String, FindRequest> page =
+        end ->
+            TestEngine.query("{b: {$lt: " + end + "}}")
+                .withSort(Json.parse("{a: 1}"))
+                .withWindow(5, 20);
+    assertThat(run(page.apply("3000")).sorts).isFalse();
+    ExaminedWork work = run(page.apply("12"));
+    assertThat(work.sorts).isTrue();
+    assertThat(work.documents).isEqualTo(12);
+  }
+
+  @Test
+  void aPlanThatWastesNothingIsNeverTriedAgain() {
+    engine.createIndex("{key: {shop: 1, state: 1}}");
+    run("{shop: 1, state: 0}");
+    assertThat(run("{shop: 0, state: 0}").tried).isZero();
+  }
+
+  @Test
+  void aPlanThatKeepsWinningIsLeftAloneUntilItCostsFarMore() {
+    String usual = "{a: {$lt: 200}, b: {$gte: 0}, x: 1}";
+    run(usual);
+    assertThat(run(usual).tried).isPositive();
+    IntStream.range(0, 8).forEach(turn -> run(usual));
+    assertThat(run(usual).tried).isZero();
+    assertThat(run("{a: {$lt: 3000}, b: {$gte: 2990}, x: 1}").documents).isEqualTo(10);
+  }
+}
