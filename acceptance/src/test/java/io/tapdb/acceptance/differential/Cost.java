@@ -27,7 +27,8 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
 
   /** In which way it is too much beside MongoDB's cost, if it is. */
   Optional<String> excessOver(Cost mongod) {
-    if (documents > FACTOR * mongod.documents + SLACK) {
+    // to read some documents in the place of many more keys is no excess
+    if (documents > FACTOR * mongod.documents + SLACK && examined() > mongod.examined()) {
       return Optional.of("documents");
     }
     if (examined() > FACTOR * mongod.examined() + SLACK) {

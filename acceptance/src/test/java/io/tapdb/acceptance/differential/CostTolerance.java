@@ -54,7 +54,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
             .map(found -> found.group(1))
             .filter(path -> Pattern.compile("[ {$\"]" + path + "[:\"]").matcher(returned).find())
             .flatMap(
-                path -> Stream.of("{'" + path + "': null}", "{'" + path + "': {$exists: false}}"))
+                path ->
+                    Stream.of("null", "[]", "{$exists: false}")
+                        .map(value -> "{'" + path + "': " + value + "}"))
             .map(BsonDocument::parse)
             .toList();
     if (nulls.isEmpty()) {

@@ -53,12 +53,14 @@ final class ProfiledServer implements AutoCloseable {
     client.require("{dropDatabase: 1}");
   }
 
-  /** Whether the index is accepted. */
+  /** Whether the index is accepted as a new one. */
   boolean create(Workload.Index index) {
     BsonDocument command =
         new BsonDocument("createIndexes", new BsonString(index.collection()))
             .append("indexes", new BsonArray(List.of(index.definition())));
-    return Answers.code(client.send(command)) == 0;
+    BsonDocument reply = client.send(command);
+    return Answers.code(reply) == 0
+        && !reply.get("numIndexesAfter").equals(reply.get("numIndexesBefore"));
   }
 
   void fill(Shop shop) {
