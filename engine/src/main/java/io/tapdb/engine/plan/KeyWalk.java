@@ -14,6 +14,9 @@ final class KeyWalk {
   /** After a step has fallen short, so many bounds are sought without trying one. */
   private static final int SEEKS_WITHOUT_STEP = 8;
 
+  /** After so many ranges in a row without a key, the next key tells which to open. */
+  private static final int MAX_EMPTY_RANGES = 4;
+
   private final Reader reader;
   private final int table;
   private final IndexBounds bounds;
@@ -35,6 +38,7 @@ final class KeyWalk {
   private byte[] target;
 
   private int seeksLeft;
+  private int emptyRanges;
 
   KeyWalk(Reader reader, int table, IndexBounds bounds, boolean backward, StageStats stats) {
     this.reader = reader;
@@ -57,6 +61,10 @@ final class KeyWalk {
       if (!cursor.next()) {
         boolean wasEmpty = last == null;
         endRange();
+        emptyRanges = wasEmpty ? emptyRanges + 1 : 0;
+        if (emptyRanges == MAX_EMPTY_RANGES) {
+          passEmptyRanges();
+        }
         if (wasEmpty) {
           reader.tick();
         }
@@ -66,7 +74,7 @@ final class KeyWalk {
       stats.keysExamined++;
       byte[] bound = target;
       target = null;
-      if (bound == null || (Arrays.compareUnsigned(last, bound) < 0) == backward) {
+      if (bound == null || reaches(last, bound)) {
         return true;
       }
       seeksLeft = SEEKS_WITHOUT_STEP;
@@ -102,6 +110,37 @@ final class KeyWalk {
     last = bound;
     stats.seeks++;
     cursor.seek(bound);
+  }
+
+  /** A long list of values takes no more cursors than the index has keys among them. */
+  private void passEmptyRanges() {
+    emptyRanges = 0;
+    if (ranges.size() - position <= MAX_EMPTY_RANGES) {
+      return;
+    }
+    KeyRange first = ranges.get(position);
+    KeyRange end = ranges.getLast();
+    KeyRange rest =
+        backward ? new KeyRange(end.low(), first.high()) : new KeyRange(first.low(), end.high());
+    stats.seeks++;
+    cursor = reader.scan(table, rest, backward);
+    byte[] key = cursor.next() ? cursor.key() : null;
+    closeCursor();
+    int to = ranges.size();
+    while (position < to) {
+      int middle = (position + to) >>> 1;
+      KeyRange each = ranges.get(middle);
+      if (key == null || reaches(key, backward ? each.low() : each.high())) {
+        position = middle + 1;
+      } else {
+        to = middle;
+      }
+    }
+  }
+
+  /** Whether a key lies beyond a bound in the direction of the walk. */
+  private boolean reaches(byte[] key, byte[] bound) {
+    return (Arrays.compareUnsigned(key, bound) < 0) == backward;
   }
 
   private void endRange() {

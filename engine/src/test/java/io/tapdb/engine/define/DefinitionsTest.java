@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.define;
 
-
 import static io.tapdb.document.QueryFixture.failsWith;
 import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -151,6 +151,17 @@ class QueryWorkTest {
   }
 
   @Test
+  void aLongListTakesFewSeeksWhereItHasNoKeys() {
+    index("{at: 1}");
+    IntStream values = IntStream.concat(IntStream.range(-900, 2), IntStream.range(798, 1700));
+    FindRequest request = TestEngine.query("{at: {$in: " + values.boxed().toList() + "}}");
+    for (String sort : List.of("{at: 1}", "{at: -1}")) {
+      String explained = engine.explain(top(0, sort).apply(request)).toString();
+      assertThat(explained).contains("\"nReturned\": 4,", "\"seeks\": 14,");
+    }
+  }
+
+  @Test
   void anIndexWhoseFirstFieldHasManyValuesIsNotSkippedThrough() {
     index("{name: 1, x: 1}");
     examines("{x: 3} | 80 | 0 | 800");

@@ -133,7 +133,8 @@ final class RandomRequests {
     return switch (random.nextInt(14)) {
       case 0, 1 -> one("$gt", "$gte", "$lt", "$lte") + ": " + scalar();
       case 2, 3 -> "$gte: " + random.nextInt(3) + ", $lt: " + random.nextInt(2, 6);
-      case 4, 5, 6 -> one("$in", "$in", "$nin") + ": [" + list(this::scalar, 0, 4) + "]";
+      case 4, 5 -> one("$in", "$in", "$nin") + ": [" + list(this::scalar, 0, 4) + "]";
+      case 6 -> "$in: [" + list(() -> "" + random.nextInt(-20, 40) / 8.0, 2, 30) + "]";
       case 7, 8 -> "$ne: " + one("null", scalar(), value(1, true));
       case 9 -> "$exists: " + one("true", "true", "false");
       case 10 -> "$not: {" + operators() + "}";
