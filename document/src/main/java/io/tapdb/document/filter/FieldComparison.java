@@ -72,7 +72,7 @@ public final class FieldComparison implements Filter {
     return values.overlap(BsonTypes.ARRAY);
   }
 
-  boolean admitsMissing() {
+  public boolean admitsMissing() {
     return values.contains(Value.UNDEFINED);
   }
 

@@ -4,7 +4,6 @@ package io.tapdb.engine.planner;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldPath;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.HashedKey;
 import io.tapdb.document.filter.Filter;
@@ -230,9 +229,7 @@ final class FieldBounds {
   boolean admitMissing() {
     for (int i = 0; i < fields.size(); i++) {
       for (Predicates.Predicate each : of(i)) {
-        if (each.origin() == Predicates.Origin.EXISTS
-            ? firstNumber(each.path()) < 0
-            : !keysOf(each, i, fields.get(i).flat()).contains(Value.NULL)) {
+        if (!each.admitsMissing(keysOf(each, i, fields.get(i).flat()))) {
           return false;
         }
       }

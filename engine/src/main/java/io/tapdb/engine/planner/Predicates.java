@@ -2,6 +2,7 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Always;
@@ -49,6 +50,22 @@ public final class Predicates {
     /** The allowed keys, or null. */
     public Intervals keys(boolean arrays) {
       return arrays ? withArrays : intervals;
+    }
+
+    /** Whether a document without a value at the path may meet it, given its allowed keys. */
+    boolean admitsMissing(Intervals keys) {
+      if (origin == Origin.EXISTS) {
+        return FieldBounds.firstNumber(path) >= 0;
+      }
+      if (source instanceof FieldComparison comparison) {
+        return comparison.admitsMissing();
+      }
+      return keys.contains(Value.NULL)
+          && !(origin == Origin.VALUE
+              && source instanceof PathFilter leaf
+              && !leaf.isNegated()
+              && FieldBounds.firstNumber(path) < 0
+              && !leaf.matches(Doc.EMPTY));
     }
   }
 

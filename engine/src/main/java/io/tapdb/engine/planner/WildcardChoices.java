@@ -65,8 +65,8 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
       return false;
     }
     Intervals allowed = predicate.keys(mayHaveArray(path));
-    return predicate.origin() == Predicates.Origin.EXISTS
-        || (allowed != null && !allowed.contains(Value.NULL));
+    return allowed != null
+        && (predicate.origin() == Predicates.Origin.EXISTS || !predicate.admitsMissing(allowed));
   }
 
   private boolean admitsDocuments(Predicates.Predicate predicate) {

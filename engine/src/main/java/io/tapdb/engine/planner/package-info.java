@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Chooses the plan of a query. The {@link io.tapdb.engine.planner.Planner} finds the candidates
- * ({@code IndexChoice} says what one index can do), {@link io.tapdb.engine.planner.PlanTrial}
- * compares them, and {@link io.tapdb.engine.planner.PlanCache} remembers the winner.
+ * Chooses the plan of a query. The {@link io.tapdb.engine.planner.Planner} finds the candidates for
+ * the {@link io.tapdb.engine.planner.Predicates} of its filter ({@code IndexChoice} says what one
+ * index can do). {@code PlanTrial} compares them, {@link io.tapdb.engine.planner.PlanCache}
+ * remembers the winner, and {@code WatchedPlan} replaces it if it runs badly.
  */
 package io.tapdb.engine.planner;

@@ -89,9 +89,13 @@ class PlansTwinTest {
       }
       documents = engine.find("{}");
       for (int i = 0; i < 20; i++) {
-        String filter = requests.filter(2);
+        List<String> paths = requests.indexedPaths();
+        String filter = i % 2 == 0 ? requests.filter(2) : requests.filterOn(paths);
+        List<String> later = paths.subList(random.nextInt(paths.size()), paths.size());
         checkFind(filter);
-        checkSorted(random.nextInt(8) == 0 ? "{}" : filter);
+        checkSorted(
+            random.nextInt(8) == 0 ? "{}" : filter,
+            i % 2 == 0 ? requests.sort() : "{" + requests.fields(later, "1", "1", "-1") + "}");
         checkDistinct(random.nextBoolean() ? "{}" : filter);
         checkGroup(random.nextBoolean() ? "{}" : filter);
         checkCounts(random.nextInt(4) == 0 ? "{}" : filter);
@@ -193,11 +197,10 @@ class PlansTwinTest {
     }
 
     /** Documents with equal sort keys may come in any order, so the keys are compared. */
-    private void checkSorted(String filter) {
+    private void checkSorted(String filter, String sort) {
       FindRequest all = query(filter);
       FindRequest request =
-          all.withSort(Json.parse(requests.sort()))
-              .withWindow(random.nextInt(2), random.nextInt(3) * 5L);
+          all.withSort(Json.parse(sort)).withWindow(random.nextInt(2), random.nextInt(3) * 5L);
       List<String> expected;
       try {
         expected = engine.find(request.withHint(NATURAL));
@@ -328,7 +331,7 @@ class PlansTwinTest {
   @Test
   @Tag("full")
   void theRandomRequestsReachEveryKindOfPlan() {
-    for (int seed = 0; seed < 24; seed++) {
+    for (int seed = 0; seed < 20; seed++) {
       new Scene(new SplittableRandom(seed), filter -> filter).run();
     }
     assertThat(stagesSeen)

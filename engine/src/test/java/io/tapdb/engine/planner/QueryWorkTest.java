@@ -116,6 +116,7 @@ class QueryWorkTest {
         {$nor: [{gone: null}]} | 8 | 8 | 8
         {rare: {$ne: null}} | 8 | 8 | 8
         {rare: {$exists: true}} | 8 | 8 | 8
+        {$expr: {$eq: ["$rare", null]}} | 0 | 0 | 0
         """);
     examines("{gone: {$ne: null}} | 5 | 5 | 5", top(5, "{gone: 1}"));
     engine.dropIndex("*");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ final class RandomRequests {
 
   private final RandomGenerator random;
   private final Set<String> flat = new HashSet<>();
+  private final List<List<String>> indexed = new ArrayList<>();
 
   RandomRequests(RandomGenerator random) {
     this.random = random;
@@ -184,6 +186,24 @@ final class RandomRequests {
     return "{$and: [" + list(part, 1, random.nextInt(1, 4)) + "]}";
   }
 
+  /** The paths of one of the indexes so far. */
+  List<String> indexedPaths() {
+    return indexed.get(random.nextInt(indexed.size()));
+  }
+
+  /** A filter with conditions on most of these paths, and often a list for the first. */
+  String filterOn(List<String> paths) {
+    StringJoiner conditions = new StringJoiner(", ", "{", "}");
+    for (String path : paths) {
+      boolean listed = path.equals(paths.getFirst()) && random.nextBoolean();
+      String tests = listed ? "$in: [" + list(this::scalar, 2, 4) + "]" : operators();
+      if (random.nextInt(4) > 0) {
+        conditions.add("'" + path + "': {" + tests + "}");
+      }
+    }
+    return conditions.toString();
+  }
+
   /** Paths of which none is below another. */
   List<String> paths(int max) {
     List<String> paths = new ArrayList<>();
@@ -211,6 +231,7 @@ final class RandomRequests {
   String index() {
     String partial = "partialFilterExpression: {" + common() + "}";
     List<String> paths = paths(3);
+    indexed.add(paths);
     String key = fields(paths, "1", "1", "-1");
     return switch (random.nextInt(10)) {
       case 0 -> wildcard() + one("", "", ", " + partial);
