@@ -43,7 +43,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     Cost mongod = excess.mongod;
     Cost tapdb = excess.tapdb;
     boolean skipsKeys = mongod.plan().contains("DISTINCT_SCAN");
-    if (tapdb.keys() == 0 || (mongod.documents() > 0 && !skipsKeys)) {
+    if (mongod.documents() > 0 && !skipsKeys) {
       return false;
     }
     String returned = returned(query);
@@ -68,6 +68,10 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         Math.min(
             tapdb.documents(),
             excess.probe.count(query.as("count", "query", new BsonDocument("$and", both))));
+    if (tapdb.keys() == 0) {
+      // a scan of the collection has cost less than those keys and documents
+      return read > 0 && tapdb.documents() <= mongod.keys() + read;
+    }
     return new Cost(
             tapdb.keys() - (skipsKeys ? read : 0),
             tapdb.documents() - read,

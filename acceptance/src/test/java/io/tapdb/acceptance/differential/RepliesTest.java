@@ -110,4 +110,10 @@ class RepliesTest {
         .as("quotes that are not under \"What differs\"")
         .isEmpty();
   }
+
+  @Test
+  void everyHigherCostIsDocumented() throws IOException {
+    assertThat(section("indexes.md", "## Where a query reads more than in MongoDB"))
+        .contains(CostTolerance.ALL.stream().map(CostTolerance::quote).toList());
+  }
 }
