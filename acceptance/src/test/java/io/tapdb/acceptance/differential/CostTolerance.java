@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.differential;
 
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.engine.index.WildcardKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
@@ -26,7 +29,13 @@ record CostTolerance(String quote, Predicate<Excess> test) {
       List.of(
           new CostTolerance(
               "A key does not tell null from a missing field", CostTolerance::readsNulls),
-          new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky));
+          new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
+          new CostTolerance(
+              "A wildcard index notes the paths with arrays in 64 bits",
+              CostTolerance::sharesBitOfArrays));
+
+  private static final Pattern OF_WILDCARD = Pattern.compile("\\$_path: 1, ([\\w.]+):");
+  private static final List<String> ARRAYS = List.of("tags", "scores", "items", "mixed");
 
   private static final Pattern INDEXED = Pattern.compile("([\\w.]+): -?1");
 
@@ -91,6 +100,27 @@ record CostTolerance(String quote, Predicate<Excess> test) {
                 .filter(stage -> !stage.containsKey("$match") && !stage.containsKey("$sort")))
         .map(Values::text)
         .collect(Collectors.joining(" "));
+  }
+
+  /** MongoDB has used a wildcard index for a path that TapDB cannot tell from one with arrays. */
+  private static boolean sharesBitOfArrays(Excess excess) {
+    return OF_WILDCARD
+        .matcher(excess.mongod.plan())
+        .results()
+        .map(found -> FieldPath.of(found.group(1)))
+        .anyMatch(
+            path ->
+                ARRAYS.stream()
+                    .filter(array -> !array.equals(path.first()))
+                    .anyMatch(array -> shareBit(path, FieldPath.of(array))));
+  }
+
+  private static boolean shareBit(FieldPath one, FieldPath other) {
+    return LongStream.range(0, Long.SIZE)
+        .anyMatch(
+            bit ->
+                WildcardKeys.mayHaveArray(1L << bit, one, one.size())
+                    && WildcardKeys.mayHaveArray(1L << bit, other, 1));
   }
 
   /** It stops at the first matches in no order, and finding all of them costs no more. */

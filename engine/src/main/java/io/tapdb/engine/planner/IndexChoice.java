@@ -155,12 +155,17 @@ final class IndexChoice {
     return bounds.fields().stream().anyMatch(Objects::nonNull);
   }
 
-  /** Whether the first condition names values or a range, where a negation only leaves some out. */
+  /**
+   * Whether it can be expected to beat a scan of the collection. A negation only leaves some values
+   * out, and a range in arrays may have many keys of each document.
+   */
   boolean isNarrow() {
     for (int i = 0; i < index.fields().size() && bounds.fields().get(i) != null; i++) {
       if (!fields.of(i).isEmpty()) {
-        boolean isPart = (index.sparse() || index.isPartial()) && !index.isMultikey();
-        return isPart || !bounds.fields().get(i).areOpen();
+        Intervals keys = bounds.fields().get(i);
+        return index.isMultikey(i)
+            ? keys.arePoints()
+            : !keys.areOpen() || ((index.sparse() || index.isPartial()) && !index.isMultikey());
       }
     }
     return false;
