@@ -141,6 +141,11 @@ public final class Catalog {
     return collections.byName().values();
   }
 
+  /** The collections in order of their UUIDs, which no rename changes, from that one on. */
+  public Collection<CollectionEntry> from(UUID first) {
+    return collections.byUuid().tailMap(first, true).values();
+  }
+
   /** The collections with that trait, in order of their names. */
   public Collection<CollectionEntry> having(Trait trait) {
     return collections.having(trait);

@@ -44,6 +44,14 @@ public final class RangeDigest {
     add(document.bytes(), document.offset(), document.length());
   }
 
+  /** Adds the next entry of any table. */
+  public void add(byte[] key, byte[] value) {
+    byte[] lengths = Tables.recordKey(((long) key.length << Integer.SIZE) | value.length);
+    add(lengths, 0, lengths.length);
+    add(key, 0, key.length);
+    add(value, 0, value.length);
+  }
+
   private void add(byte[] bytes, int from, int length) {
     first.update(bytes, from, length);
     second.update(bytes, from, length);

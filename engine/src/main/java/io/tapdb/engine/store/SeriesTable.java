@@ -15,9 +15,16 @@ import java.util.Arrays;
  *   <li>a {@link LocatorPage}, by its number.
  * </ol>
  *
- * @param fromMemory whether {@link #blocks} may not read from disk
+ * @param reading how {@link #blocks} reads
  */
-record SeriesTable(StableSnapshot state, int id, boolean fromMemory) {
+record SeriesTable(StableSnapshot state, int id, Reading reading) {
+  /** The scans of a {@link StableSnapshot}; {@code ONCE} only goes forward. */
+  enum Reading {
+    CACHED,
+    ONCE,
+    FROM_MEMORY
+  }
+
   /** After every series. */
   static final byte[] LAST_FENCE = {(byte) 0xff};
 
@@ -26,7 +33,7 @@ record SeriesTable(StableSnapshot state, int id, boolean fromMemory) {
   private static final byte PAGES = 2;
 
   SeriesTable(StableSnapshot state, int id) {
-    this(state, id, false);
+    this(state, id, Reading.CACHED);
   }
 
   static byte[] blockKey(byte[] fence) {
@@ -60,7 +67,11 @@ record SeriesTable(StableSnapshot state, int id, boolean fromMemory) {
   /** The blocks from the one for a key on, or all if that is null. */
   EntryCursor blocks(byte[] from, boolean reverse) {
     KeyRange range = new KeyRange(from == null ? null : blockKeyAfter(from), seriesKey(0));
-    return fromMemory ? state.scanFromMemory(id, range, reverse) : state.scan(id, range, reverse);
+    return switch (reading) {
+      case CACHED -> state.scan(id, range, reverse);
+      case ONCE -> state.scanOnce(id, range);
+      case FROM_MEMORY -> state.scanFromMemory(id, range, reverse);
+    };
   }
 
   long lastSeriesNumber() {

@@ -197,14 +197,34 @@ public final class Snapshot implements AutoCloseable {
     return scan(table, range, reverse, true);
   }
 
+  /**
+   * A forward scan of what is stored, which neither uses the record cache nor fills any cache. Not
+   * for the records of a time series collection, but for its stored order.
+   */
+  public EntryCursor scanOnce(int table, KeyRange range) {
+    return Tables.isSeriesOrder(table)
+        ? new SeriesRows(series(table, range, false, SeriesTable.Reading.ONCE), false)
+        : merged(
+            table, layerCursors(table, range, false), view.base().scanOnce(table, range), false);
+  }
+
   /** Iterates over measurements in their stored order; to be closed before this snapshot. */
   public SeriesCursor series(int table, KeyRange range, boolean reverse) {
+    return series(
+        table,
+        range,
+        reverse,
+        memoryOnly ? SeriesTable.Reading.FROM_MEMORY : SeriesTable.Reading.CACHED);
+  }
+
+  private SeriesCursor series(
+      int table, KeyRange range, boolean reverse, SeriesTable.Reading reading) {
     MergedCursor rows = new MergedCursor(layerCursors(table, range, reverse), reverse, true);
     // nothing cheap tells how many measurements a range has
     records += FEW_RECORDS + 1;
     return new SeriesCursor(
         rows,
-        new StoredSlices(new SeriesTable(view.base(), table, memoryOnly), range, reverse),
+        new StoredSlices(new SeriesTable(view.base(), table, reading), range, reverse),
         reverse);
   }
 
@@ -247,6 +267,11 @@ public final class Snapshot implements AutoCloseable {
         memoryOnly
             ? base.scanFromMemory(table, range, reverse)
             : base.scan(table, range, reverse, caches);
+    return merged(table, cursors, stored, reverse);
+  }
+
+  private EntryCursor merged(
+      int table, List<EntryCursor> cursors, EntryCursor stored, boolean reverse) {
     if (cursors.isEmpty()) {
       return stored;
     }
