@@ -100,6 +100,12 @@ groups:
         annotations:
           summary: A certificate of {{ $labels.instance }} expires in {{ $value }} days.
           description: Replace it. The node reads the new one without a restart.
+      - alert: TapDBMembersDiffer
+        expr: max by (namespace, job) (tapdb_comparison_differences{job="tapdb"}) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The members of {{ $labels.job }} have different data.
+          description: replSetHealth names the documents and the odd member. Recopy that member, then run replSetCompare.
       - alert: TapDBLinkStopped
         expr: max by (namespace, job, origin, target) (tapdb_link_state{job="tapdb"}) == 2
         for: 5m

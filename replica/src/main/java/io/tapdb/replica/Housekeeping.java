@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.replica.link.feed.Feeds;
@@ -51,10 +52,15 @@ final class Housekeeping {
     repeat(USERS_MILLIS, context.access().directory()::refresh);
   }
 
-  /** Follows the settings that the members of a set share. */
-  void startSettingsRefresh() {
+  /** Follows the settings that the members of a set share, and the comparison of their data. */
+  void startSettingsRefresh(Comparison comparison) {
     repeat(DEFAULTS_MILLIS, () -> context.concerns().defaults().refresh());
-    repeat(DEFAULTS_MILLIS, () -> context.requestHooks().compatibility().refresh());
+    repeat(
+        DEFAULTS_MILLIS,
+        () -> {
+          context.requestHooks().compatibility().refresh();
+          comparison.tick();
+        });
   }
 
   /** Lets cursors and documents before changes expire, and ticks the feeds. */

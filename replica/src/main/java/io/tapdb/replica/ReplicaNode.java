@@ -12,7 +12,11 @@ import io.tapdb.replica.command.CommandTable;
 import io.tapdb.replica.command.admin.ScrubCommand;
 import io.tapdb.replica.command.clone.CloneCommands;
 import io.tapdb.replica.command.forward.ForwardedAggregateCommand;
+import io.tapdb.replica.command.replset.CompareRangeCommand;
+import io.tapdb.replica.command.replset.CompareResultsCommand;
+import io.tapdb.replica.command.replset.ReplSetCompareCommand;
 import io.tapdb.replica.command.replset.ReplSetHealthCommand;
+import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.data.IndexBuildReports;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
@@ -68,6 +72,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final SessionSweep sessions;
   private final Jobs jobs;
   private final History history;
+  private final Comparison comparison;
   private final Checkpoints checkpoints;
   private final LinkServices links;
   private final ClusterReplication clusters;
@@ -93,9 +98,13 @@ public final class ReplicaNode implements AutoCloseable {
         Commands.table(context, checkpoints, links, clusters, history, settings.volatileStore());
     this.jobs = new Jobs(context, feeds, ClonePrivileges::checkView);
     CloneCommands.of(context, jobs).forEach(commands::add);
-    commands.add(new ReplSetHealthCommand(context, links.health(), ports.peers()));
     this.scrubber = new Scrubber(ports, data, context.parameters());
     commands.add(new ScrubCommand(scrubber));
+    this.comparison = new Comparison(context, ports);
+    commands.add(new ReplSetCompareCommand(context.member(), comparison));
+    commands.add(new CompareRangeCommand(comparison));
+    commands.add(new CompareResultsCommand(comparison));
+    commands.add(new ReplSetHealthCommand(context, links.health(), comparison, ports.peers()));
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
     commands.add(new ForwardedAggregateCommand(context, dispatcher));
@@ -152,7 +161,8 @@ public final class ReplicaNode implements AutoCloseable {
     context.concerns().start();
     housekeeping.startChecks();
     if (context.member().isInSet()) {
-      housekeeping.startSettingsRefresh();
+      comparison.start();
+      housekeeping.startSettingsRefresh(comparison);
       context.requestHooks().flow().start();
     } else if (context.member().formerSet().isEmpty()) {
       context.engine().role().lead(STANDALONE_TERM);
@@ -273,6 +283,11 @@ public final class ReplicaNode implements AutoCloseable {
     return history;
   }
 
+  /** The comparisons of its data with those of the other members. */
+  public Comparison comparison() {
+    return comparison;
+  }
+
   /** The feeds that it serves and reads. */
   public Feeds feeds() {
     return links.feeds();
@@ -374,6 +389,7 @@ public final class ReplicaNode implements AutoCloseable {
     ttl.stop();
     scrubber.stop();
     refill.stop();
+    comparison.stop();
     links.links().stop();
     sessions.stop();
     jobs.stop();

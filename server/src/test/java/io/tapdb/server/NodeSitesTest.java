@@ -71,6 +71,7 @@ final class NodeSitesTest {
     }
     assertThat(get("/metrics").body())
         .contains(stopped + "0.0", "tapdb_healthy 1.0")
+        .contains("tapdb_comparison_differences 0.0", "tapdb_comparison_age_seconds NaN")
         .doesNotContain("tapdb_health_problems{");
   }
 

@@ -46,6 +46,7 @@ class AlertsTest {
         release.runCronJob();
         alerts.awaitEnd(ANY);
         faultsOfOneMember();
+        oddMember();
         stoppedWrites();
         slowSecondaries();
         stoppedLink();
@@ -93,6 +94,16 @@ class AlertsTest {
         "{configureFailPoint: 'leakMemory', mode: {times: 1}, data: {failCommands: ['dbStats']}}");
     assertThatThrownBy(() -> client.admin(secondary, "{dbStats: 1}")).hasMessageContaining("heap");
     alerts.await("TapDBHeapNearlyFull");
+    alerts.awaitEnd(ANY);
+  }
+
+  private void oddMember() throws Exception {
+    Pod secondary = secondaries().getFirst();
+    client.admin(secondary, "{configureFailPoint: 'compareAsEmpty', mode: 'alwaysOn'}");
+    client.admin(client.primary(), "{replSetCompare: 1}");
+    alerts.await("TapDBMembersDiffer");
+    client.admin(secondary, "{configureFailPoint: 'compareAsEmpty', mode: 'off'}");
+    client.admin(client.primary(), "{replSetCompare: 1}");
     alerts.awaitEnd(ANY);
   }
 

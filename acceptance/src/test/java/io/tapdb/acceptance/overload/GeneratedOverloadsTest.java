@@ -41,6 +41,7 @@ class GeneratedOverloadsTest {
           "shutdown",
           "configureFailPoint",
           "replSetAbortPrimaryCatchUp",
+          "replSetCompare",
           "replSetFreeze",
           "replSetHeartbeat",
           "replSetInitiate",
@@ -59,6 +60,8 @@ class GeneratedOverloadsTest {
           "_forwardedAggregate",
           "_memoryDocuments",
           "_replSetCheckpoint",
+          "_replSetCompareRange",
+          "_replSetCompareResults",
           "_replSetHasEntries",
           "_replSetSurvey");
 

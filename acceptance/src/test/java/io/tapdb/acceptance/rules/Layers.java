@@ -54,7 +54,7 @@ final class Layers {
   static final List<String> REPLICA_PACKAGES =
       List.of(
           ("identity level peer port data parameter session sync slow member concern flow"
-                  + " mirroredread health changestream auth node scrub history link backup command")
+                  + " mirroredread health changestream auth node scrub history compare link backup command")
               .split(" "));
 
   private Layers() {}

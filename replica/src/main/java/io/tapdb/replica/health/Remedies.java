@@ -23,6 +23,12 @@ public final class Remedies {
       case "parameterDiffers" ->
           start(facts.get("host"), " and the same " + facts.get("parameter").string());
       case "tooStale" -> "tapdb start OPTIONS  # this member, with its data directory emptied";
+      case "membersDiffer" ->
+          "tapdb start OPTIONS  # "
+              + (facts.has("host")
+                  ? Printable.name(facts.get("host").string())
+                  : "the member that is wrong")
+              + ", with its data directory emptied";
       case "accessControlOff" -> "tapdb start OPTIONS --auth --keyFile FILE  # each member";
       case "removed" -> "rs.add(\"HOST:PORT\")  // this node, on the primary";
       case "replicasMissing" ->

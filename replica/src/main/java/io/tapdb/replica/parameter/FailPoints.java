@@ -28,6 +28,7 @@ public final class FailPoints {
   public static final String DELAY_REPLICATION = "delayReplication";
   public static final String FAIL_TASK = "failReplicationTask";
   public static final String LEAK_MEMORY = "leakMemory";
+  public static final String COMPARE_AS_EMPTY = "compareAsEmpty";
   private static final String HOSTS = "hosts";
   private static final String OUTGOING_ONLY = "outgoingOnly";
   private static final String MILLIS = "millis";
@@ -60,6 +61,8 @@ public final class FailPoints {
           Set.of(MILLIS),
           FAIL_TASK,
           Set.of("task"),
+          COMPARE_AS_EMPTY,
+          Set.of(),
           LEAK_MEMORY,
           Set.of("failCommands"));
 
@@ -269,6 +272,12 @@ public final class FailPoints {
   public long replicationDelayMillis() {
     Armed point = armed.isEmpty() ? null : armed.get(DELAY_REPLICATION);
     return point == null || !point.fires(random) ? 0 : Numbers.toLong(point.data.get(MILLIS));
+  }
+
+  /** Whether this member tells the primary that it has nothing in a range that is compared. */
+  public boolean comparesAsEmpty() {
+    Armed point = armed.get(COMPARE_AS_EMPTY);
+    return point != null && point.fires(random);
   }
 
   /** Fails a change in that task of the replication between clusters if its fail point is on. */

@@ -103,6 +103,14 @@ public final class Parameters {
   public final Parameter<Long> replBatchLimitOperations =
       add(Parameter.number("replBatchLimitOperations", 5000, 1, 1_000_000));
 
+  /** From the beginning of one comparison of the members' data to that of the next; 0 for none. */
+  public final Parameter<Long> comparisonIntervalSecs =
+      add(Parameter.number("comparisonIntervalSecs", 86_400, 0, Integer.MAX_VALUE));
+
+  public final Parameter<Long> comparisonKbPerSec =
+      add(Parameter.number("comparisonKBPerSec", 8192, 1, Integer.MAX_VALUE));
+  public final Parameter<Long> comparisonTimePercent =
+      add(Parameter.number("comparisonTimePercent", 1, 1, 100));
   public final Parameter<Boolean> writePeriodicNoops =
       add(Parameter.flag("writePeriodicNoops", true, true));
   public final Parameter<Long> periodicNoopIntervalSecs =

@@ -84,6 +84,9 @@ class ParametersTest {
       clusterReplicationSlaveNum | ALWAYS | 0 | 2 | -1
       clusterReplicationSyncPersistence | ALWAYS | true | false | 'maybe'
       createRollbackDataFiles | ALWAYS | true | false | 'maybe'
+      comparisonIntervalSecs | ALWAYS | 86400 | 0 | -1
+      comparisonKBPerSec | ALWAYS | 8192 | 100 | 0
+      comparisonTimePercent | ALWAYS | 1 | 50 | 101
       cursorTimeoutMillis | ALWAYS | 600000 | 5000 | 0
       enableElectionHandoff | ALWAYS | true | false | 'maybe'
       enableElectionOnEvidence | ALWAYS | true | false | 'maybe'

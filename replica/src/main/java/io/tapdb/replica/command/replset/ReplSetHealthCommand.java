@@ -12,6 +12,8 @@ import io.tapdb.replica.auth.account.AccountDamage;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.compare.Comparison;
+import io.tapdb.replica.compare.ComparisonReport;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Diagnosis;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Lists the problems of the set: those that this member sees, and those that its primary does. */
 public final class ReplSetHealthCommand extends SetCommand {
@@ -44,9 +47,11 @@ public final class ReplSetHealthCommand extends SetCommand {
 
   private final NodeContext node;
   private final LinkHealth links;
+  private final Comparison comparison;
   private final PeerCalls calls;
 
-  public ReplSetHealthCommand(NodeContext node, LinkHealth links, Peers peers) {
+  public ReplSetHealthCommand(
+      NodeContext node, LinkHealth links, Comparison comparison, Peers peers) {
     super(
         CommandSpec.of("replSetHealth", "lists the problems of the set in plain words")
             .needs(Action.REPL_SET_GET_STATUS.onCluster()),
@@ -54,6 +59,7 @@ public final class ReplSetHealthCommand extends SetCommand {
         node.member());
     this.node = node;
     this.links = links;
+    this.comparison = comparison;
     this.calls = new PeerCalls(peers, node.workers());
   }
 
@@ -63,8 +69,12 @@ public final class ReplSetHealthCommand extends SetCommand {
     links.find(
         ofLinks -> {
           SetView view = member().view();
-          HealthReport own = examine(view, ofLinks);
-          Consumer<HealthReport> done = report -> invocation.reply(withScrub(report.reply(view)));
+          ComparisonReport compared = comparison.report();
+          HealthReport own = examine(view, ofLinks, compared);
+          Consumer<HealthReport> done =
+              report ->
+                  invocation.reply(
+                      withScrub(report.reply(view)).put("comparison", compared.status()));
           if (asks && view.state() != MemberState.PRIMARY && view.primary().isPresent()) {
             askPrimary(view, own, done);
           } else {
@@ -92,7 +102,7 @@ public final class ReplSetHealthCommand extends SetCommand {
         });
   }
 
-  private HealthReport examine(SetView view, List<Finding> ofLinks) {
+  private HealthReport examine(SetView view, List<Finding> ofLinks, ComparisonReport compared) {
     Progress progress = member().progress();
     Symptoms seen =
         new Symptoms(
@@ -109,6 +119,7 @@ public final class ReplSetHealthCommand extends SetCommand {
     String self = view.self().map(member -> member.host().toString()).orElse("");
     DamageFinding.of(self, node.data().damage().all()).ifPresent(findings::add);
     findings.addAll(ofLinks);
+    findings.addAll(compared.problems());
     if (view.state().isReadable()) {
       var unused =
           node.data()
@@ -120,7 +131,8 @@ public final class ReplSetHealthCommand extends SetCommand {
     }
     return HealthReport.of(
         findings,
-        node.exposure().map(Exposure::finding).stream().toList(),
+        Stream.concat(node.exposure().map(Exposure::finding).stream(), compared.warnings().stream())
+            .toList(),
         view.state() == MemberState.PRIMARY);
   }
 

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.compare;
+
+import io.tapdb.document.Operation;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.DamagedDataException;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.SetView;
+import java.io.IOException;
+
+/**
+ * Answers requests for ranges, unless it is not certain that this member has the state asked for.
+ */
+record OwnData(NodeContext node) {
+  /** The identity of the set of a member. */
+  static String setOf(SetView view) {
+    return view.config()
+        .map(
+            set ->
+                set.name()
+                    + set.settings().replicaSetId().map(id -> " " + id.toHexString()).orElse(""))
+        .orElse("");
+  }
+
+  /** The caller is using the data. */
+  Reading read(RangeRequest request, Operation operation) {
+    SetView view = node.member().view();
+    if (!view.isReadable()) {
+      return Reading.refused("it is " + view.state());
+    }
+    if (!setOf(view).equals(request.set())) {
+      return Reading.refused("it belongs to another set");
+    }
+    OpTime applied = node.engine().published();
+    if (Long.compareUnsigned(applied.timestamp(), request.at().timestamp()) < 0) {
+      return Reading.refused(Reading.BEHIND);
+    }
+    long start = node.clock().nanos();
+    try {
+      // states are found by their timestamps alone, which a history that will be rolled back has
+      // too
+      if (!applied.equals(request.at()) && !node.oplog().has(request.at())) {
+        return Reading.refused("its oplog is not that of the primary");
+      }
+      try (ReadView state = node.engine().states().at(request.at().timestamp())) {
+        return state == null
+            ? Reading.refused("it no longer had the state that the primary had read")
+            : RangeReader.read(state, request, operation).taking(node.clock().nanos() - start);
+      }
+    } catch (IOException | DamagedDataException unreadable) {
+      // a pass that ended the node would go on with the next primary, which may have the same
+      // damage
+      return Reading.refused("it cannot read its data: " + unreadable.getMessage());
+    }
+  }
+}
