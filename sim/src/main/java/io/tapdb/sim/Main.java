@@ -62,6 +62,9 @@ public final class Main implements Callable<Integer> {
       description = "compares a time series collection of a set with an ordinary one")
   private boolean series;
 
+  @Option(names = "--compare", description = "the members of a set compare their data all the time")
+  private boolean compare;
+
   @Option(
       names = "--forming",
       description =
@@ -91,12 +94,14 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if ((auth || links || backups || series) && members == ALONE) {
-      String option = auth ? "--auth" : links ? "--links" : backups ? "--backups" : "--series";
+    boolean hasFeature = auth || links || backups || series || compare;
+    if (hasFeature && members == ALONE) {
+      String other = series ? "--series" : "--compare";
+      String option = auth ? "--auth" : links ? "--links" : backups ? "--backups" : other;
       System.err.println("tapdb sim: " + option + " needs a set: add --members N");
       return 2;
     }
-    if (forming && (members == ALONE || auth || links || backups || series || table || steps > 0)) {
+    if (forming && (members == ALONE || hasFeature || table || steps > 0)) {
       System.err.println(
           "tapdb sim: --forming needs --members N, and goes with no other kind of run, --steps or --table");
       return 2;
@@ -144,6 +149,9 @@ public final class Main implements Callable<Integer> {
     }
     if (series) {
       settings = settings.with(SetSimulation.Feature.SERIES);
+    }
+    if (compare) {
+      settings = settings.with(SetSimulation.Feature.COMPARE);
     }
     if (log) {
       settings = settings.withListener(Main::show);

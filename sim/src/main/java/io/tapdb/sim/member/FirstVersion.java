@@ -7,6 +7,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.ConfigLevel;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
@@ -14,7 +15,10 @@ import io.tapdb.replica.port.Dispatcher;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** How version 0.1.0 treats what later versions have: host names, transactions and streams. */
+/**
+ * How version 0.1.0 treats what later versions have: host names, transactions, streams and
+ * comparisons.
+ */
 final class FirstVersion {
   /** A command that no version has. */
   private static final Doc UNKNOWN = new DocWriter().put("unknown", 1).build();
@@ -30,6 +34,8 @@ final class FirstVersion {
   private static Doc received(Doc command) {
     if (command.has("startTransaction")
         || command.has("changeStreamPreAndPostImages")
+        || command.has(Comparison.RANGE_COMMAND)
+        || command.has(Comparison.RESULTS_COMMAND)
         || isStream(command)) {
       return UNKNOWN;
     }

@@ -81,7 +81,8 @@ public final class Coverage {
     BACKUP_KILLED,
     BACKUP_RESTORED,
     MOMENT_RESTORED,
-    BLOCKS_COMPARED;
+    BLOCKS_COMPARED,
+    MEMBERS_COMPARED;
 
     /** What happens in runs of one set. */
     public static final Set<Event> OF_SET =

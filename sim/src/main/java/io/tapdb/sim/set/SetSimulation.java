@@ -49,6 +49,8 @@ public final class SetSimulation {
     BACKUPS,
     /** A time series collection, and an ordinary one that gets the same writes. */
     SERIES,
+    /** The members compare their data all the time. */
+    COMPARE,
     /** Every fault replaces the primary without its noticing, which is otherwise rare. */
     TWO_PRIMARIES,
     /** Every fault replaces the primary for less time than a transaction may take. */
@@ -338,7 +340,7 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
@@ -349,7 +351,8 @@ public final class SetSimulation {
             settings.auth() ? " --auth" : "",
             settings.has(Feature.LINKS) ? " --links" : "",
             settings.has(Feature.BACKUPS) ? " --backups" : "",
-            settings.has(Feature.SERIES) ? " --series" : ""),
+            settings.has(Feature.SERIES) ? " --series" : "",
+            settings.has(Feature.COMPARE) ? " --compare" : ""),
         cause);
   }
 }

@@ -98,11 +98,14 @@ final class SimSet {
     this.committed = new CommittedLog(book);
     this.reads = new MajorityReads(book);
     this.snapshots = new SnapshotIsolation(book.documents());
-    MemberWorld memberWorld = world.members(nodeSettings(parameters, world.settings.auth()));
+    MemberWorld memberWorld = world.members(nodeSettings(parameters, world.settings));
     for (int host = 0; host < plan.hosts(); host++) {
       hosts.add(new SimMember(memberWorld));
     }
     addInvariants(world.votes);
+    if (world.settings.has(SetSimulation.Feature.COMPARE)) {
+      invariants.add(new NoFalseAlarm(coverage));
+    }
     this.diaries = new CausalConsistency(plan.clients());
     ClientWorld clientWorld =
         new ClientWorld(
@@ -135,11 +138,15 @@ final class SimSet {
     series.ifPresent(writes -> invariants.add(new SeriesEqualsTwin(timeline, coverage)));
   }
 
-  private NodeSettings nodeSettings(Map<String, String> parameters, boolean auth) {
+  private NodeSettings nodeSettings(
+      Map<String, String> parameters, SetSimulation.Settings settings) {
     Map<String, String> all = new TreeMap<>(PARAMETERS);
     all.putAll(parameters);
+    if (settings.has(SetSimulation.Feature.COMPARE)) {
+      all.putAll(NoFalseAlarm.PARAMETERS);
+    }
     NodeSettings open = MemberWorld.settings(name, plan.log(), all);
-    return auth ? open.withAccess(Logins.SETTINGS) : open;
+    return settings.auth() ? open.withAccess(Logins.SETTINGS) : open;
   }
 
   private void addInvariants(OneVotePerTerm votes) {

@@ -89,6 +89,23 @@ class SetSimulationTest {
   }
 
   @Test
+  @Tag("full")
+  void membersThatCompareTheirDataFindNoDifference() throws Exception {
+    Coverage total = new Coverage();
+    List<Long> seeds = LongStream.range(4, 4 + Long.getLong("seeds", 3)).boxed().toList();
+    run(seeds, SetSimulationTest::comparing).forEach(outcome -> total.add(outcome.coverage()));
+    System.out.printf("sim: %d seeds with comparisons: %s%n", seeds.size(), total);
+    assertThat(total.missing(Set.of(Coverage.Event.MEMBERS_COMPARED, Coverage.Event.ROLLBACK)))
+        .isEmpty();
+  }
+
+  private static SetSimulation.Settings comparing(long seed) {
+    SetSimulation.Feature also =
+        seed % 6 == 0 ? SetSimulation.Feature.LINKS : SetSimulation.Feature.SERIES;
+    return settings(seed).with(SetSimulation.Feature.COMPARE).with(also);
+  }
+
+  @Test
   @Tag("soak")
   void aSetKeepsItsPromisesForAnHour() throws Exception {
     runForAnHour(SetSimulationTest::settings);

@@ -113,6 +113,20 @@ class LostSetTest {
     }
   }
 
+  private static void assertComparedEqual(RawClient primary) {
+    ok(
+        primary,
+        "admin",
+        "{setParameter: 1, comparisonTimePercent: 100, comparisonIntervalSecs: 1}");
+    eventually(
+        () -> {
+          Doc comparison = ok(primary, "admin", "{replSetHealth: 1}").get("comparison").doc();
+          assertThat(comparison.has("last")).isTrue();
+          assertThat(comparison.get("last").doc().get("notCompared").int64()).isZero();
+          assertThat(comparison.get("differences").int32()).isZero();
+        });
+  }
+
   @Test
   void theBackupNamesWhatItLacksOfASet() {
     assertThat(printed.getFirst()).startsWith("Starting backup of set \"rs0\" from 127.0.0.1:");
@@ -141,6 +155,7 @@ class LostSetTest {
 
       client.ok("{insert: 'orders', documents: [{_id: 'new', n: -1}], writeConcern: {w: 3}}");
       assertAllMembersHave(hashes(client));
+      assertComparedEqual(client);
     }
   }
 

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static io.tapdb.sim.scenario.Comparing.compare;
+import static io.tapdb.sim.scenario.Comparing.filled;
+import static io.tapdb.sim.scenario.Comparing.flush;
+import static io.tapdb.sim.scenario.Comparing.health;
+import static io.tapdb.sim.scenario.Comparing.insert;
+import static io.tapdb.sim.scenario.Comparing.secondary;
+import static io.tapdb.sim.scenario.Pending.at;
+import static io.tapdb.sim.scenario.Pending.show;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.engine.Engine;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.StableSnapshot;
+import io.tapdb.engine.store.StableStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Goal: a difference is named until it is gone. Method: the stable store of one member is changed
+ * behind its oplog.
+ */
+class ComparedOddMemberTest {
+  private static final Namespace C = new Namespace("test", "c");
+
+  private static void plant(
+      TestSet set,
+      TestMember member,
+      ToIntFunction<CollectionEntry> which,
+      int number,
+      UnaryOperator<byte[]> change)
+      throws IOException {
+    flush(set, member);
+    Engine engine = member.node().data().engine();
+    int table = which.applyAsInt(engine.listings().catalog(C).find(C));
+    StableStore store = engine.stableStore();
+    try (StableSnapshot state = store.snapshot();
+        EntryCursor entries = state.scan(table, KeyRange.ALL, false)) {
+      for (int i = 0; i <= number; i++) {
+        assertThat(entries.next()).isTrue();
+      }
+      store.flush(
+          new OneEntry(table, entries.key(), change.apply(entries.value())), store.flushed());
+    }
+    member.kill();
+    member.restart();
+    set.advance(5000);
+  }
+
+  private static byte[] flipped(byte[] document) {
+    byte[] changed = document.clone();
+    changed[changed.length - 3] ^= 1;
+    return changed;
+  }
+
+  private static List<Doc> findings(Doc health) {
+    return health.get("problems").doc().documents().stream()
+        .filter(each -> each.get("problem").string().equals("membersDiffer"))
+        .toList();
+  }
+
+  /** Each as its index, its _id and who lacks it. */
+  private static List<String> differences(Doc finding) {
+    return finding.get("differences").doc().documents().stream()
+        .map(
+            each ->
+                (each.has("index") ? each.get("index").string() : each.get("ns").string())
+                    + " "
+                    + each.get("_id")
+                    + " "
+                    + each.get("missingOn").doc().values(Value::string))
+        .toList();
+  }
+
+  private static void recopy(TestSet set, TestMember member) {
+    member.wipe();
+    member.restart();
+    set.advance(20_000);
+  }
+
+  @Test
+  void aChangedDocumentIsNamedOnAllMembersUntilTheOddOneIsFoundEqual() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember odd = secondary(set);
+      plant(set, odd, CollectionEntry::recordTable, 57, ComparedOddMemberTest::flipped);
+      assertThat(compare(set).get("healthy").bool()).isFalse();
+      assertThat(set.primary().events())
+          .anyMatch(each -> each.id() == 7310920 && show(each.attributes(), "_id").equals("57"));
+      set.members().forEach(TestMember::kill);
+      set.members().forEach(TestMember::restart);
+      set.advance(20_000);
+      for (TestMember each : set.members()) {
+        assertThat(findings(health(each))).hasSize(1);
+        Doc finding = findings(health(each)).getFirst();
+        assertThat(differences(finding)).containsExactly("test.c 57 []");
+        assertThat(finding.get("text").string())
+            .startsWith(odd + " differs from ")
+            .contains("the document with _id 57 in test.c");
+        assertThat(finding.get("command").string()).contains(odd.toString());
+      }
+      assertThat(odd.documents("test", "c").get(57)).contains("valud");
+
+      odd.kill();
+      set.advance(20_000);
+      assertThat(findings(compare(set))).hasSize(1);
+      recopy(set, odd);
+      assertThat(compare(set).get("healthy").bool()).isTrue();
+      assertThat(findings(health(odd))).isEmpty();
+    }
+  }
+
+  @Test
+  void aMissingDocumentAndMissingKeysAreNamed() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember odd = secondary(set);
+      plant(set, odd, CollectionEntry::recordTable, 99, value -> null);
+      plant(set, odd, each -> each.idIndex().table(), 0, value -> null);
+      plant(set, odd, each -> each.index("k").table(), 2, value -> null);
+      String lacking = " [" + odd + "]";
+      assertThat(differences(findings(compare(set)).getFirst()))
+          .containsExactly("test.c 99" + lacking, "_id_ 0" + lacking, "k 10" + lacking);
+      set.ok("test", "{drop: 'c'}");
+      assertThat(findings(compare(set))).isEmpty();
+    }
+  }
+
+  @Test
+  void thePrimaryCanBeTheOddOneEvenIfItLacksMoreThanARange() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember odd = secondary(set);
+      flush(set, odd);
+      Engine engine = odd.node().data().engine();
+      engine
+          .stableStore()
+          .dropTables(List.of(engine.listings().catalog(C).find(C).index("k").table()));
+      odd.kill();
+      odd.restart();
+      set.advance(5000);
+      odd.ok("admin", "{replSetStepUp: 1}");
+      set.advance(5000);
+      assertThat(set.primary()).isSameAs(odd);
+      Doc health = compare(set);
+      assertThat(at(findings(health).getFirst(), "host").string()).isEqualTo(odd.toString());
+      assertThat(differences(findings(health).getFirst()))
+          .hasSize(10)
+          .contains("k 0 [" + odd + "]");
+      assertThat(show(health, "warnings")).contains("after 10 differences");
+      recopy(set, odd);
+      assertThat(findings(compare(set))).isEmpty();
+    }
+  }
+
+  @Test
+  void ofTwoMembersNeitherIsCalledOdd() throws IOException {
+    try (TestSet set = filled(3, "arbiterOnly: true")) {
+      plant(set, secondary(set), CollectionEntry::recordTable, 0, ComparedOddMemberTest::flipped);
+      Doc finding = findings(compare(set)).getFirst();
+      assertThat(finding.has("host")).isFalse();
+      assertThat(finding.get("text").string()).contains("_id 0 in test.c", "No majority");
+    }
+  }
+
+  @Test
+  void aMeasurementIsNamedByItsId() {
+    try (TestSet set = filled(3, "")) {
+      set.ok("test", "{create: 's', timeseries: {timeField: 't'}}");
+      insert(set, "s", 5, 1, "{_id: 'm#', t: {$date: {$numberLong: '#'}}}");
+      flush(set, set.primary());
+      secondary(set).ok("admin", "{configureFailPoint: 'compareAsEmpty', mode: 'alwaysOn'}");
+      assertThat(differences(findings(compare(set)).getFirst()))
+          .contains("test.s \"m5\" [" + secondary(set) + "]");
+    }
+  }
+
+  @Test
+  void aMissingCollectionIsNamed() {
+    try (TestSet set = filled(3, "")) {
+      secondary(set).ok("admin", "{configureFailPoint: 'compareAsEmpty', mode: 'alwaysOn'}");
+      assertThat(findings(compare(set)).getFirst().get("text").string())
+          .contains("in the collection test.c or its list of indexes");
+      secondary(set).ok("admin", "{configureFailPoint: 'compareAsEmpty', mode: 'off'}");
+      assertThat(findings(compare(set))).isEmpty();
+    }
+  }
+}
