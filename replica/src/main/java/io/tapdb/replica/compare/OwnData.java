@@ -5,6 +5,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.SetView;
 import java.io.IOException;
@@ -51,6 +52,11 @@ record OwnData(NodeContext node) {
     } catch (IOException | DamagedDataException unreadable) {
       // a pass that ended the node would go on with the next primary, which may have the same
       // damage
+      if (unreadable instanceof DamagedDataException damaged && !damaged.file().isEmpty()) {
+        node.data()
+            .damage()
+            .found(Damage.Kind.STORE, damaged.file(), Damage.Notice.READ, damaged.getMessage());
+      }
       return Reading.refused("it cannot read its data: " + unreadable.getMessage());
     }
   }
