@@ -33,7 +33,8 @@ final class LookupWork {
   /** Whether the lookups have cost as much as building a table would. */
   boolean justifiesTable(Reader next, boolean scans) {
     settle();
-    return (scans || perLookup() > CHEAP) && examined >= next.records();
+    // an index reads a key and a document for each row
+    return (scans || perLookup() > CHEAP) && (scans ? 1 : 2) * examined >= next.records();
   }
 
   long perLookup() {

@@ -43,6 +43,11 @@ public interface PlanNode {
     return this;
   }
 
+  /** The steps of which one will run as this one; asking does not decide between them. */
+  default List<PlanNode> alternatives() {
+    return List.of(this);
+  }
+
   /** Opens the step for execution. */
   Stage open(Reader reader);
 

@@ -36,7 +36,9 @@ public record SortKeys(SortRows sort, Order order) implements PlanNode {
     /** The order for the rows of a step; null unless all come with keys that have its values. */
     public static Order of(PlanNode keys, SortPattern pattern, Collation collation) {
       Order order = new Order();
-      for (PlanNode scan : keys instanceof Union ? keys.inputs() : List.of(keys)) {
+      List<PlanNode> branches = keys instanceof Union ? keys.inputs() : List.of(keys);
+      for (PlanNode scan :
+          branches.stream().flatMap(each -> each.alternatives().stream()).toList()) {
         int[] own = scan instanceof IndexScan ? fieldsOf(pattern, scan.index()) : null;
         if (own == null) {
           return null;

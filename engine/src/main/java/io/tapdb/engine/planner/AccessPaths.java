@@ -154,7 +154,7 @@ final class AccessPaths {
         }
       }
     }
-    found.sort(Comparator.comparingInt(each -> each.choice().rank() - (each.isOrdered() ? 3 : 0)));
+    found.sort(Comparator.comparingInt(IndexAccess::rank));
     return found;
   }
 }

@@ -35,6 +35,11 @@ final class CheapestWay implements PlanNode {
   }
 
   @Override
+  public List<PlanNode> alternatives() {
+    return ways.stream().map(Candidate::rows).toList();
+  }
+
+  @Override
   public String stage() {
     return chosen().stage();
   }

@@ -22,14 +22,18 @@ final class DistinctAccess {
    * @param hasOtherWay whether something else than these narrows the query down
    */
   static Access among(List<IndexAccess> uses, OnePerValue wanted, boolean hasOtherWay) {
-    boolean anyBounded =
-        hasOtherWay
-            || uses.stream()
-                .anyMatch(use -> use.choice().isBounded() && use.choice().hasAllMatches());
+    long bounded =
+        uses.stream()
+            .filter(use -> use.choice().isBounded() && use.choice().hasAllMatches())
+            .count();
     Access fetching = null;
     for (IndexAccess use : uses) {
-      // to seek in each value of the first field may cost more than another index does
-      Access access = use.choice().isBounded() || !anyBounded ? through(use, wanted) : null;
+      IndexChoice choice = use.choice();
+      // to seek in each value of an earlier field may cost more than another index does
+      boolean direct =
+          choice.isBounded() && choice.distinctFieldOf(wanted.path()) <= choice.listed();
+      boolean alone = !hasOtherWay && bounded <= (choice.isBounded() ? 1 : 0);
+      Access access = direct || alone ? through(use, wanted) : null;
       if (access != null && access.rows() instanceof CoveredProjection) {
         return access;
       }
@@ -41,7 +45,7 @@ final class DistinctAccess {
   private static Access through(IndexAccess use, OnePerValue wanted) {
     IndexChoice choice = use.choice();
     boolean elements = wanted.pick() == OnePerValue.Pick.EACH_ELEMENT;
-    int field = elements ? choice.distinctFieldOf(wanted.path()) : choice.fieldOf(wanted.path());
+    int field = choice.distinctFieldOf(wanted.path());
     boolean last = wanted.pick() == OnePerValue.Pick.LAST;
     // read backward, a value that comes twice would end with the wrong document
     boolean once = last && wanted.order() == null;

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -40,8 +41,10 @@ final class FieldBounds {
    * @param keys null for any
    * @param used the conditions that they come from
    * @param flat whether no document has more than one array on its path
+   * @param reason the conjunct that given bounds are for, or null
    */
-  private record Field(Intervals keys, List<Predicates.Predicate> used, boolean flat) {}
+  private record Field(
+      Intervals keys, List<Predicates.Predicate> used, boolean flat, Filter reason) {}
 
   /** Bounds for none of the fields so far. */
   FieldBounds(IndexEntry index, Collation ofQuery) {
@@ -109,12 +112,21 @@ final class FieldBounds {
     group.forEach(each -> allowed.add(keysOf(each, fields.size(), flat)));
     Intervals shared = Intervals.sharedBy(allowed);
     boolean hashed = shared != null && isHashed(fields.size());
-    return with(new Field(hashed ? hashes(shared) : shared, group, flat));
+    return with(new Field(hashed ? hashes(shared) : shared, group, flat, null));
   }
 
-  /** The same with the next field bounded without any condition; null leaves it open. */
-  FieldBounds withGiven(Intervals intervals) {
-    return with(new Field(intervals, List.of(), false));
+  /**
+   * The same with the next field bounded without any condition; null leaves it open.
+   *
+   * @param reason the conjunct that asks for these keys, or null
+   */
+  FieldBounds withGiven(Intervals intervals, Filter reason) {
+    return with(new Field(intervals, List.of(), false, reason));
+  }
+
+  /** The conjunct that given bounds are for, or null. */
+  Filter reason() {
+    return fields.stream().map(Field::reason).filter(Objects::nonNull).findFirst().orElse(null);
   }
 
   private FieldBounds with(Field next) {

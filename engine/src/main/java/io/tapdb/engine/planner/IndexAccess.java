@@ -27,6 +27,12 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     return choice.orderFor(scope.spec().sort(), 0) != 0 || split() > 0;
   }
 
+  /** A guess at how little is read: the lower, the better. */
+  int rank() {
+    boolean covers = CoveredProjection.canCover(choice.index(), scope.spec().needed());
+    return choice.rank() - (isOrdered() ? 3 : 0) - (covers ? 1 : 0);
+  }
+
   Access access() {
     scope.countPass();
     scope.holdSteps(1);

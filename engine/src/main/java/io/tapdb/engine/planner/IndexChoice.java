@@ -123,7 +123,7 @@ final class IndexChoice {
   private static FieldBounds unbounded(IndexEntry index, Collation collation) {
     FieldBounds open = new FieldBounds(index, collation);
     for (int i = 0; i < index.fields().size(); i++) {
-      open = open.withGiven(null);
+      open = open.withGiven(null, null);
     }
     return open;
   }
@@ -160,6 +160,9 @@ final class IndexChoice {
    * out, and a range in arrays may have many keys of each document.
    */
   boolean isNarrow() {
+    if (readsManyPaths()) {
+      return false;
+    }
     for (int i = 0; i < index.fields().size() && bounds.fields().get(i) != null; i++) {
       if (!fields.of(i).isEmpty()) {
         Intervals keys = bounds.fields().get(i);
@@ -171,11 +174,18 @@ final class IndexChoice {
     return false;
   }
 
+  /** Whether it reads a wildcard index for more than the values at one path. */
+  private boolean readsManyPaths() {
+    return index.definition().keys() instanceof WildcardKeys keys
+        && index.isMultikey(keys.position());
+  }
+
   /** Whether one of these conjuncts narrows down the keys that are read. */
   boolean isBoundedBy(List<Filter> conditions) {
     Set<Filter> wanted = new HashSet<>(conditions);
-    return IntStream.range(0, index.fields().size())
-        .anyMatch(i -> fields.of(i).stream().anyMatch(each -> wanted.contains(each.source())));
+    return wanted.contains(fields.reason())
+        || IntStream.range(0, index.fields().size())
+            .anyMatch(i -> fields.of(i).stream().anyMatch(each -> wanted.contains(each.source())));
   }
 
   /** The number of leading fields with a single value. */

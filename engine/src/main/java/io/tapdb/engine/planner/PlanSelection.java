@@ -13,6 +13,9 @@ public final class PlanSelection {
   /** So many keys that give no result are not worth a new trial. */
   private static final int NEGLIGIBLE = 32;
 
+  /** The same for each lookup of a join, where they add up. */
+  private static final int NEGLIGIBLE_IN_JOIN = 4;
+
   /** A cached plan that has won so many new trials in a row may waste what it usually does. */
   private static final int TRUSTED = 8;
 
@@ -57,8 +60,9 @@ public final class PlanSelection {
    * The plan to run once. It is watched, and replaced if it turns out badly.
    *
    * @param reader lends its snapshot for a trial
+   * @param repeated whether the query runs for each row of a join
    */
-  public QueryPlan toRun(Reader reader) {
+  public QueryPlan toRun(Reader reader, boolean repeated) {
     if (known == null) {
       PlanTrial.Outcome best = remembered(reader);
       return best.progress() == PlanTrial.Progress.FINISHED
@@ -68,7 +72,7 @@ public final class PlanSelection {
     }
     Candidate cached = candidates.get(known.rivals().indexOf(known.name()));
     long usual = known.wins() < TRUSTED ? 0 : PlanTrial.GROWTH * known.works();
-    return watched(cached, Math.max(NEGLIGIBLE, usual), true);
+    return watched(cached, Math.max(repeated ? NEGLIGIBLE_IN_JOIN : NEGLIGIBLE, usual), true);
   }
 
   private QueryPlan watched(Candidate first, long tolerated, boolean cached) {

@@ -31,11 +31,11 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
       if (choices.size() < scope.maxChoices() && isUsable(predicate) && tried.add(path.text())) {
         List<Predicates.Predicate> on = scope.conditionsFor(index, path);
         on.removeIf(each -> !isUsable(each) || admitsDocuments(each));
-        choices.addAll(on.isEmpty() ? atOrBelow(path) : at(path, on));
+        choices.addAll(on.isEmpty() ? atOrBelow(path, predicate.source()) : at(path, on));
       }
     }
     if (keys.position() > 0) {
-      choices.addAll(anyValue("", null));
+      choices.addAll(anyValue("", null, null));
     }
     return choices;
   }
@@ -46,7 +46,7 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
   IndexChoice byPresence() {
     for (Filter condition : scope.conditions()) {
       if (condition instanceof PathFilter leaf && keys.covers(leaf.path()) && needsValue(leaf)) {
-        return atOrBelow(leaf.path()).getFirst();
+        return atOrBelow(leaf.path(), leaf).getFirst();
       }
     }
     return null;
@@ -94,28 +94,34 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
     fields.set(value, new IndexField(path, fields.get(value).descending(), IndexField.Form.VALUE));
     Intervals paths = Intervals.of(List.of(Interval.point(Value.of(path.text()))), false);
     IndexEntry seen = index.seenAs(fields, mayHaveArray(path) ? 1L << value : 0);
-    return choices(path.text(), seen, paths, conditions);
+    return choices(path.text(), seen, paths, conditions, null);
   }
 
-  private List<IndexChoice> atOrBelow(FieldPath path) {
+  private List<IndexChoice> atOrBelow(FieldPath path, Filter reason) {
     String text = path.text();
     // the slash is the next character after the dot
     Interval below = new Interval(Value.of(text + "."), true, Value.of(text + "/"), false);
-    return anyValue(text, Intervals.of(List.of(Interval.point(Value.of(text)), below), false));
+    return anyValue(
+        text, Intervals.of(List.of(Interval.point(Value.of(text)), below), false), reason);
   }
 
   /** Reads the keys of several paths, or of all, so that a document may have many. */
-  private List<IndexChoice> anyValue(String name, Intervals paths) {
-    return choices(name, index.seenAs(index.fields(), 3L << keys.position()), paths, List.of());
+  private List<IndexChoice> anyValue(String name, Intervals paths, Filter reason) {
+    return choices(
+        name, index.seenAs(index.fields(), 3L << keys.position()), paths, List.of(), reason);
   }
 
   private List<IndexChoice> choices(
-      String name, IndexEntry seen, Intervals paths, List<Predicates.Predicate> onValue) {
+      String name,
+      IndexEntry seen,
+      Intervals paths,
+      List<Predicates.Predicate> onValue,
+      Filter reason) {
     List<FieldBounds> all = List.of(new FieldBounds(seen, scope.spec().collation()));
     for (int i = 0; i < seen.fields().size(); i++) {
       FieldPath path = seen.fields().get(i).path();
       if (i == keys.position()) {
-        all = all.stream().map(each -> each.withGiven(paths)).toList();
+        all = all.stream().map(each -> each.withGiven(paths, reason)).toList();
       } else if (i == keys.position() + 1) {
         boolean flat = !WildcardKeys.mayNestArrays(index.multikey(), path);
         all = FieldBounds.extend(all, onValue, flat, scope.maxChoices());

@@ -67,7 +67,9 @@ public final class QueryPlans {
     }
     PlanSelection selection = selection(query, reader, candidates);
     // a group that reads columns needs the scan itself, not a cached plan that may be replaced
-    return query.spec().ofSeries() == null ? selection.toRun(reader) : selection.byTrial(reader);
+    return query.spec().ofSeries() == null
+        ? selection.toRun(reader, joins != null)
+        : selection.byTrial(reader);
   }
 
   /** The plan for a first batch from memory. Rivals would need a trial, or the plan cache. */

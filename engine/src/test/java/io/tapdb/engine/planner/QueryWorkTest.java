@@ -121,7 +121,7 @@ class QueryWorkTest {
     examines("{gone: {$ne: null}} | 5 | 5 | 5", top(5, "{gone: 1}"));
     engine.dropIndex("*");
     index("{'$**': 1}");
-    examines("{rare: {$ne: null}} | 8 | 8 | 8");
+    examines("{rare: {$ne: null}} | 8 | 8 | 8\n{$or: [{rare: {a: 1}}, {at: 1}]} | 1 | 9 | 9");
   }
 
   @Test
@@ -202,6 +202,8 @@ class QueryWorkTest {
         {zone: 0, $or: [{at: 4}, {x: 7}, {gone: 100}], name: {$ne: "x"}} | 2 | 200 | 2
         """);
     examines("{zone: {$lt: 2}} | 5 | 400 | 5", top(5, "{gone: -1, at: 1}"));
+    index("{zone: 1, at: 1, x: 1}");
+    examines("{$or: [{zone: 1}, {zone: 2, at: {$gt: 9}}]} | 2 | 600 | 2", top(2, "{x: 1, at: 1}"));
     UnaryOperator<FindRequest> english = request -> request.withCollation(ENGLISH);
     examines("{name: /^Name12/} | 11 | 11 | 11", english);
     examines("{name: {$ne: null}} | 5 | 800 | 5", english.andThen(top(5, "{name: -1}"))::apply);
