@@ -11,6 +11,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>An {@code $expr} is taken apart ({@link ExpressionParts}).
+ *   <li>In a conjunction, what may fail comes after the conditions that cannot.
  *   <li>A negation moves down to the conditions on paths.
  *   <li>What is always true or always false, such as an empty {@code $in}, is folded away, and so
  *       is a list that has one arm left. A repeated condition stands once.
@@ -41,7 +42,7 @@ public final class NormalForm {
       return filter;
     }
     List<Filter> parts = new ArrayList<>(filter.children().size());
-    filter.children().forEach(child -> parts.add(of(child, meter)));
+    inOrderOfTests(filter).forEach(child -> parts.add(of(child, meter)));
     if (filter instanceof Nor || filter instanceof Not) {
       return negated(combined(parts, false, meter), meter);
     }
@@ -49,6 +50,18 @@ public final class NormalForm {
     return combined.getClass() == filter.getClass() && combined.children().equals(filter.children())
         ? filter
         : combined;
+  }
+
+  /** As in MongoDB, a condition guards an expression beside it, wherever it is written. */
+  private static List<Filter> inOrderOfTests(Filter filter) {
+    if (!(filter instanceof And) || Filters.cannotFail(filter)) {
+      return filter.children();
+    }
+    List<Filter> first = new ArrayList<>();
+    List<Filter> last = new ArrayList<>();
+    filter.children().forEach(child -> (Filters.cannotFail(child) ? first : last).add(child));
+    first.addAll(last);
+    return first;
   }
 
   private static Filter ofLeaf(PathFilter leaf, WorkMeter meter) {

@@ -31,6 +31,7 @@ class NormalFormTest {
             {$and: [{}, {$or: [{a: 1}, {b: {$in: []}}]}]} | {a: {$eq: 1}}
             {a: 1, b: {$all: []}} | {$alwaysFalse: 1}
             {$or: [{a: 1}, {b: {$nin: []}}]} | {}
+            {$expr: {$size: "$b"}, a: 1} | {$and: [{a: {$eq: 1}}, {$expr: {$size: "$b"}}]}
             {a: {$all: [1, 1]}} | {a: {$eq: 1}}
             {$nor: [{a: {$ne: 1}}, {b: 2}]} | {$and: [{a: {$eq: 1}}, {b: {$not: {$eq: 2}}}]}
             {$nor: [{a: 1, b: 2}]} | {$or: [{a: {$not: {$eq: 1}}}, {b: {$not: {$eq: 2}}}]}
