@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
@@ -185,11 +186,14 @@ public final class Planner {
     return found;
   }
 
+  /** Not where the answer shows the plan: by index keys, or the order of a capped collection. */
   private boolean isFreeToChoose() {
     return hint == Hint.NONE
         && allowed == null
         && options.allowScan()
-        && !collection.isTimeSeries();
+        && !collection.isTimeSeries()
+        && !(collection.isCapped() && spec.sort() == null && !spec.consumer().ignoresOrder())
+        && !spec.needed().metadata().contains(Metadata.INDEX_KEY);
   }
 
   /**
