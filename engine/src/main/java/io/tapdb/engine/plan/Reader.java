@@ -39,6 +39,7 @@ public class Reader implements AutoCloseable {
   private ReadView view;
   private CollectionEntry present;
   private int number;
+  private boolean keepsSnapshot;
   private long rows;
   private long alarmAt;
   private Runnable alarm;
@@ -152,6 +153,17 @@ public class Reader implements AutoCloseable {
     return view.snapshot().isSameAt(collection.recordTable(), timestamp);
   }
 
+  /** Whether the collection still has the indexes and options with which the plan was made. */
+  public boolean isAsPlanned() {
+    number();
+    return present.version() == collection.version();
+  }
+
+  /** Sets whether the snapshot outlasts a flush; only for a bounded piece of work. */
+  public void keepSnapshot(boolean keeps) {
+    keepsSnapshot = keeps;
+  }
+
   /** Must be called for each row that is examined. */
   public void tick() {
     if (++rows == alarmAt) {
@@ -160,6 +172,7 @@ public class Reader implements AutoCloseable {
     if (rows % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
       if (!pinned
+          && !keepsSnapshot
           && view != null
           && view.snapshot().isOutdated()
           && !view.snapshot().isMemoryOnly()) {

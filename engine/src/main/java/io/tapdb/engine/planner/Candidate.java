@@ -4,6 +4,7 @@ package io.tapdb.engine.planner;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SeriesMerge;
 import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.SortRows;
@@ -54,6 +55,15 @@ public record Candidate(
   /** Whether it returns rows without waiting for a sort. */
   boolean ordered() {
     return sort == null;
+  }
+
+  /** Whether its {@link #rows} are certain to have record ids; a merge may turn to a sort. */
+  boolean hasRecordIds() {
+    return !mergesSeries(rows);
+  }
+
+  private static boolean mergesSeries(PlanNode step) {
+    return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
   }
 
   /** Whether it may end before it has found all matching documents. */

@@ -88,6 +88,11 @@ final class WatchedPlan implements PlanNode {
       if (!watching || (sorted && stats.advanced > 0 && snapshot != reader.number())) {
         return;
       }
+      // the index of a rival may be gone
+      if (!reader.isAsPlanned()) {
+        watching = false;
+        return;
+      }
       long spent = reader.examined() - examinedBefore;
       long found = input().returnedBy(current.rows());
       long waste = spent - trial.neededOf(current, found);
@@ -99,7 +104,8 @@ final class WatchedPlan implements PlanNode {
           untried && found < trial.firstBatch(current)
               ? trial.begin(reader, current).getFirst()
               : trial.challenge(reader, current, spent);
-      Candidate winner = best.isDecided() ? best.candidate() : current;
+      boolean fits = best.isDecided() && (stats.advanced == 0 || best.candidate().hasRecordIds());
+      Candidate winner = fits ? best.candidate() : current;
       selection.retried(winner, best.examined(), winner == current);
       untried = false;
       watching = best.progress() != PlanTrial.Progress.FINISHED;
@@ -116,6 +122,7 @@ final class WatchedPlan implements PlanNode {
       while (true) {
         try {
           boolean found = input().next(row);
+          reader.keepSnapshot(false);
           if (found && watching) {
             remember(row);
           }
@@ -142,6 +149,8 @@ final class WatchedPlan implements PlanNode {
       earlierDocuments = 0;
       input().close();
       examinedBefore = reader.examined();
+      // until the new plan is past the returned rows, no row may appear that belongs before them
+      reader.keepSnapshot(sorted && stats.advanced > 0);
       PlanNode rows = current.rows();
       inOrder = current.inOrder(stats.advanced == 0 ? rows : new NotReturned(rows, returned));
       inputs().set(0, inOrder.open(reader));

@@ -3,11 +3,15 @@ package io.tapdb.engine.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.ExaminedWork;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.request.QueryCursor;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -81,6 +85,86 @@ class WatchedPlanTest {
     ExaminedWork work = run(page.apply("12"));
     assertThat(work.sorts).isTrue();
     assertThat(work.documents).isEqualTo(12);
+  }
+
+  private static List<Doc> batch(QueryCursor cursor, int size, Operation operation) {
+    DocWriter batch = DocWriter.array();
+    cursor.fill(batch, new QueryCursor.Batch(size, 1 << 24), operation);
+    cursor.detach();
+    return batch.buildArray().doc().documents();
+  }
+
+  private QueryCursor open(FindRequest request) {
+    return engine.engine().reads().find(request, false, Operation.UNSTOPPABLE);
+  }
+
+  @Test
+  void aCursorOutlivesTheIndexOfARival() {
+    run("{a: {$lt: 5}, b: {$lt: 3000}}");
+    try (QueryCursor cursor = open(TestEngine.query("{a: {$lt: 3000}, b: {$lt: 170}}"))) {
+      assertThat(batch(cursor, 50, Operation.UNSTOPPABLE)).hasSize(50);
+      engine.dropIndex("b_1");
+      assertThat(batch(cursor, 1000, Operation.UNSTOPPABLE)).hasSize(120);
+    }
+  }
+
+  @Test
+  void aRivalThatTakesOverKeepsTheOrderAcrossAFlush() {
+    Function<String, FindRequest> page =
+        end ->
+            TestEngine.query("{b: {$lt: " + end + "}}")
+                .withSort(Json.parse("{a: 1}"))
+                .withProjection(Json.parse("{a: 1}"))
+                .withWindow(0, 240);
+    engine.find(page.apply("3000"));
+    Operation writing =
+        new Operation() {
+          private boolean written;
+
+          @Override
+          public void checkForInterrupt() {}
+
+          @Override
+          public void tried(long work) {
+            if (!written) {
+              written = true;
+              engine.insert("{_id: -1, a: -1, b: 199}");
+              engine.flushAll();
+            }
+          }
+        };
+    try (QueryCursor cursor = open(page.apply("200"))) {
+      List<Doc> found = batch(cursor, 1000, writing);
+      assertThat(found.stream().map(each -> each.get("a").int32()).toList())
+          .isSorted()
+          .hasSize(200);
+    }
+  }
+
+  @Test
+  void noMeasurementComesTwiceFromAMergeThatTurnsToASort() {
+    engine.drop();
+    engine.create("{timeseries: {timeField: 't', metaField: 'm'}}");
+    engine.insert(
+        IntStream.range(0, 1000)
+            .mapToObj(i -> new DocWriter().put("_id", i).putDate("t", i).put("m", i).build())
+            .toList());
+    engine.createIndex("{key: {t: 1, v: 1}}");
+    Function<String, FindRequest> page =
+        end ->
+            TestEngine.query("{m: {$lt: " + end + "}}")
+                .withSort(Json.parse("{t: 1}"))
+                .withWindow(0, 90);
+    engine.find(page.apply("1000"));
+    FindRequest few = page.apply("60");
+    FindRequest.Options littleMemory = new FindRequest.Options(false, false, true, 1 << 16);
+    FindRequest request =
+        FindRequest.of(TestEngine.COLL, few.filter(), littleMemory)
+            .withSort(few.sort())
+            .withWindow(0, 90);
+    try (QueryCursor cursor = open(request)) {
+      assertThat(batch(cursor, 1000, Operation.UNSTOPPABLE)).hasSize(60);
+    }
   }
 
   @Test
