@@ -9,6 +9,7 @@ import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Filter;
 import io.tapdb.document.sort.KeyedDoc;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -21,8 +22,10 @@ import java.util.List;
 /**
  * Sorts rows by the values in their index keys, so that only the documents which the query returns
  * have to be read.
+ *
+ * @param filter tests a document that is read from a later snapshot than its key
  */
-public record SortKeys(SortRows sort, Order order) implements PlanNode {
+public record SortKeys(SortRows sort, Order order, Filter filter) implements PlanNode {
   /** Where keys have the values of a sort. */
   public static final class Order {
     /** For each index that rows come from, its field for each part of the pattern. */
@@ -134,12 +137,19 @@ public record SortKeys(SortRows sort, Order order) implements PlanNode {
         row.types = null;
         row.document = null;
         // the key of a changed document says neither that it matches nor where it belongs
-        if (snapshot == reader.number() || reader.stillHas(row)) {
+        if (snapshot == reader.number() || (reader.stillHas(row) && stillMatches(row))) {
           return true;
         }
         reader.operation().meter().step();
       }
       return false;
+    }
+
+    /** Equal keys stand for values that a filter may tell apart, such as 1 and 1.0. */
+    private boolean stillMatches(Row row) {
+      stats.docsExamined++;
+      row.document = reader.document(row.recordId);
+      return row.document != null && filter.matches(row.document);
     }
 
     private KeyedDoc packed(Row row) {

@@ -39,7 +39,11 @@ public record Candidate(
     return byKeys == null
         ? new Candidate(access.name(), rows, sort::apply, false, window)
         : new Candidate(
-            access.name(), keys, input -> new SortKeys(sort.apply(input), byKeys), true, window);
+            access.name(),
+            keys,
+            input -> new SortKeys(sort.apply(input), byKeys, spec.filter()),
+            true,
+            window);
   }
 
   /** All steps. */

@@ -81,6 +81,22 @@ class CursorsAcrossWritesTest {
   }
 
   @Test
+  void aSortOfKeysGivesNoDocumentThatKeptItsKeyButMatchesNoMore() {
+    fill(20);
+    engine.createIndex("{key: {a: 1, _id: 1, b: 1}}");
+    FindRequest request =
+        TestEngine.query("{a: {$gte: 0, $lt: 6}, b: {$type: 'int'}}")
+            .withSort(Json.parse("{_id: 1}"))
+            .withWindow(0, 10);
+    assertThat(engine.plan(request)).startsWith("LIMIT < FETCH < SORT");
+    try (QueryCursor cursor = open(request)) {
+      assertThat(ids(batch(cursor, 2))).containsExactly(0, 1);
+      engine.update("{_id: 4}", "{$set: {b: 1.0}}", false, false);
+      assertThat(ids(batch(cursor, 100))).containsExactly(2, 3, 5);
+    }
+  }
+
+  @Test
   void aCoveredQueryGivesAnArrayWholeThatCameMeanwhile() {
     fill(20);
     engine.createIndex("{key: {a: 1}}");
