@@ -61,7 +61,7 @@ public record PushedDownFind(
   /**
    * The same with a later sort as its own, where that may save work.
    *
-   * @param indexed whether an index of the collection has that path as a field
+   * @param indexed whether an index of the collection may give the order of that path
    */
   public PushedDownFind withIndexOrder(Predicate<FieldPath> indexed, WorkMeter meter) {
     return SortIntoFind.apply(this, indexed, meter);

@@ -22,7 +22,7 @@ final class SortIntoFind {
   /**
    * The find with the sort; the same one if none can move, or should.
    *
-   * @param indexed whether an index has that path as a field
+   * @param indexed whether an index may give the order of that path
    */
   static PushedDownFind apply(PushedDownFind find, Predicate<FieldPath> indexed, WorkMeter meter) {
     List<Stage> stages = find.rest().stages();

@@ -9,8 +9,14 @@ import io.tapdb.document.aggregate.SeriesFields;
 import io.tapdb.document.aggregate.SeriesPipeline;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.TimeSeries;
+import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.plan.SeriesStage;
 import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.request.FindRequest;
@@ -34,7 +40,8 @@ record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
       return find;
     }
     if (!collection.isTimeSeries()) {
-      return find.withIndexOrder(path -> isIndexed(path, collection), operation.meter());
+      return find.withIndexOrder(
+          path -> isIndexed(path, find.filter(), collection), operation.meter());
     }
     TimeSeries definition = collection.timeSeries();
     return SeriesPipeline.adapt(
@@ -45,11 +52,26 @@ record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
         operation);
   }
 
-  private static boolean isIndexed(FieldPath path, CollectionEntry collection) {
+  /** Whether an index may give the order; a sort in its place would lose its limit. */
+  private static boolean isIndexed(FieldPath path, Filter filter, CollectionEntry collection) {
+    Dependencies tested = Filters.dependencies(filter);
     return collection.indexes().stream()
-        .flatMap(index -> index.fields().stream())
-        .map(field -> field.path().text())
-        .anyMatch(field -> field.equals(path.text()) || field.endsWith("$**"));
+        .filter(index -> !index.hidden() && !index.building())
+        .filter(index -> filter != Always.TRUE || !(index.sparse() || index.isPartial()))
+        .anyMatch(index -> comesAfterTested(path.text(), tested, index));
+  }
+
+  private static boolean comesAfterTested(String path, Dependencies tested, IndexEntry index) {
+    for (IndexField each : index.fields()) {
+      String field = each.path().text();
+      if (field.equals(path) || (field.endsWith("$**") && tested.covers(path))) {
+        return true;
+      }
+      if (!tested.covers(field)) {
+        return false;
+      }
+    }
+    return false;
   }
 
   @Override
