@@ -24,8 +24,8 @@ public final class NormalForm {
   /** Conjuncts are compared in pairs only up to this number. */
   private static final int MAX_COMPARED = 16;
 
-  /** The most bytes that the copies of an {@code $elemMatch} for its branches may have. */
-  private static final int MAX_COPIED_BYTES = 64 << 10;
+  /** The copies of an {@code $elemMatch} for its branches may be so many times as long. */
+  private static final int MAX_GROWTH = 4;
 
   private NormalForm() {}
 
@@ -87,10 +87,14 @@ public final class NormalForm {
     Filter inner = leaf.elementFilter();
     List<Filter> beside = new ArrayList<>(inner instanceof And ? inner.children() : List.of(inner));
     Filter or = beside.stream().filter(Or.class::isInstance).findFirst().orElse(null);
-    if (or == null || (long) or.children().size() * leaf.argument().length() > MAX_COPIED_BYTES) {
+    if (or == null) {
       return null;
     }
     beside.remove(or);
+    long copied = (long) or.children().size() * Filters.describe(Filters.and(beside)).length();
+    if (copied > (long) MAX_GROWTH * leaf.argument().length()) {
+      return null;
+    }
     List<Filter> branches = new ArrayList<>();
     for (Filter branch : or.children()) {
       List<Filter> all = new ArrayList<>(beside);

@@ -54,10 +54,15 @@ public final class SortMerge implements PlanNode {
    *
    * @param constants the leading fields, each of which has a single value in each scan
    * @param backward the direction of all scans
+   * @param filter tests a document that is read from a later snapshot than its key
    */
   public static SortMerge ofScans(
-      List<PlanNode> scans, SortPattern pattern, List<IndexField> constants, boolean backward) {
-    return new SortMerge(scans, pattern, row -> after(constants, row), backward, null);
+      List<PlanNode> scans,
+      SortPattern pattern,
+      List<IndexField> constants,
+      boolean backward,
+      Filter filter) {
+    return new SortMerge(scans, pattern, row -> after(constants, row), backward, filter);
   }
 
   private static byte[] after(List<IndexField> constants, Row row) {
@@ -140,7 +145,7 @@ public final class SortMerge implements PlanNode {
           return false;
         }
         taken.add(head);
-        if (!(head.released ? readAgain(head) : isCurrent(head))) {
+        if (!isCurrent(head)) {
           continue;
         }
         if (seen.add(head.row.recordId)) {
@@ -156,7 +161,7 @@ public final class SortMerge implements PlanNode {
       if (head.input.next(head.row)) {
         head.key = node.keys.apply(head.row);
         head.snapshot = reader.number();
-        head.released = node.filter != null && head.row.document.length() > MAX_HELD_BYTES;
+        head.released = head.row.document != null && head.row.document.length() > MAX_HELD_BYTES;
         if (head.released) {
           head.row.document = null;
         }
@@ -182,7 +187,12 @@ public final class SortMerge implements PlanNode {
     /** A key from an earlier snapshot says nothing about its document unless it is still there. */
     private boolean isCurrent(Head head) {
       Row row = head.row;
-      return row.document != null || head.snapshot == reader.number() || reader.stillHas(row);
+      if (head.released) {
+        return readAgain(head);
+      }
+      return row.document != null
+          || head.snapshot == reader.number()
+          || (reader.stillHas(row) && readAgain(head));
     }
   }
 }

@@ -108,7 +108,11 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     combinations.forEach(
         each -> scans.add(new IndexScan(index, new IndexBounds(index, each), backward, filter)));
     return SortMerge.ofScans(
-        scans, scope.spec().sort(), index.fields().subList(0, split), backward);
+        scans,
+        scope.spec().sort(),
+        index.fields().subList(0, split),
+        backward,
+        scope.spec().filter());
   }
 
   private static List<List<Intervals>> byValue(List<List<Intervals>> combinations, int field) {

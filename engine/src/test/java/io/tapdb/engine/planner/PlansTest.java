@@ -169,6 +169,17 @@ class PlansTest {
   }
 
   @Test
+  void aMergeTestsAWaitingKeyAgainWhoseDocumentHasChanged() {
+    engine.createIndex("{key: {a: 1, t: 1}}");
+    FindRequest request = top(0, "{a: {$in: [1, 2]}, t: {$type: 'int'}}", "{t: 1}");
+    QueryCursor cursor = engine.engine().reads().find(request, false, Operation.UNSTOPPABLE);
+    cursor.fill(DocWriter.array(), new QueryCursor.Batch(1, 1 << 20), Operation.UNSTOPPABLE);
+    cursor.detach();
+    engine.update("{_id: 2}", "{$set: {t: 2.0}}", false, false);
+    assertThat(engine.drain(cursor)).hasSize(198);
+  }
+
+  @Test
   void oneElemMatchBoundsSeveralFieldsOfItsArray() {
     engine.createIndex("{key: {'items.k': 1, 'items.v': 1}}");
     assertThat(keys(query("{items: {$elemMatch: {k: 1, v: 1}}}"))).isEqualTo(25);
