@@ -122,6 +122,10 @@ public final class NormalForm {
     Filter whole = all ? LogicalFilter.and(kept, meter) : LogicalFilter.or(kept, meter);
     boolean decided = kept.contains(decisive);
     if (kept.size() > 1 && whole.children().size() <= MAX_COMPARED) {
+      List<Filter> fewer = all && !decided ? withoutRefutedBranches(whole.children(), meter) : null;
+      if (fewer != null) {
+        return combined(fewer, true, meter);
+      }
       List<Filter> once = withoutRepeats(whole.children(), meter);
       decided |= once == null;
       if (once != null && once.size() < whole.children().size()) {
@@ -130,6 +134,34 @@ public final class NormalForm {
     }
     // a search is refused without its index, and gives its rows metadata
     return decided && SearchFilters.of(whole).isEmpty() ? decisive : whole;
+  }
+
+  /** The conjuncts without the branches of an {@code $or} that another refutes; null if none is. */
+  private static List<Filter> withoutRefutedBranches(List<Filter> parts, WorkMeter meter) {
+    for (int i = 0; i < parts.size(); i++) {
+      List<Filter> branches = parts.get(i).children();
+      if (parts.get(i) instanceof Or && branches.size() <= MAX_COMPARED) {
+        List<Filter> possible =
+            branches.stream().filter(each -> !isRefuted(each, parts, meter)).toList();
+        if (possible.size() < branches.size()) {
+          List<Filter> fewer = new ArrayList<>(parts);
+          fewer.set(i, combined(possible, false, meter));
+          return fewer;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static boolean isRefuted(Filter branch, List<Filter> beside, WorkMeter meter) {
+    meter.pass(0);
+    if (branch instanceof PathFilter leaf) {
+      PathFilter same = like(leaf, beside, meter);
+      return same != null && same.isNegated() != leaf.isNegated();
+    }
+    return branch instanceof And
+        && SearchFilters.of(branch).isEmpty()
+        && branch.children().stream().anyMatch(each -> isRefuted(each, beside, meter));
   }
 
   /** Each condition once; null if there are a condition and its negation. */

@@ -32,6 +32,7 @@ class NormalFormTest {
             {a: 1, b: {$all: []}} | {$alwaysFalse: 1}
             {$or: [{a: 1}, {b: {$nin: []}}]} | {}
             {$expr: {$size: "$b"}, a: 1} | {$and: [{a: {$eq: 1}}, {$expr: {$size: "$b"}}]}
+            {a: {$ne: 1}, $or: [{a: 1}, {b: 2}]} | {$and: [{a: {$not: {$eq: 1}}}, {b: {$eq: 2}}]}
             {a: {$all: [1, 1]}} | {a: {$eq: 1}}
             {$nor: [{a: {$ne: 1}}, {b: 2}]} | {$and: [{a: {$eq: 1}}, {b: {$not: {$eq: 2}}}]}
             {$nor: [{a: 1, b: 2}]} | {$or: [{a: {$not: {$eq: 1}}}, {b: {$not: {$eq: 2}}}]}

@@ -33,8 +33,7 @@ final class LookupWork {
   /** Whether the lookups have cost as much as building a table would. */
   boolean justifiesTable(Reader next, boolean scans) {
     settle();
-    // an index reads a key and a document for each row
-    return (scans || perLookup() > CHEAP) && (scans ? 1 : 2) * examined >= next.records();
+    return (scans || perLookup() > CHEAP) && examined >= next.records();
   }
 
   long perLookup() {

@@ -29,7 +29,7 @@ import java.util.Objects;
  */
 public final class IndexBounds {
   /** Of more combinations than this, most have no key; seeking meets only those that have. */
-  private static final int MAX_RANGES = 16;
+  private static final int MAX_RANGES = 1000;
 
   private final IndexEntry index;
   private final List<Intervals> fields;

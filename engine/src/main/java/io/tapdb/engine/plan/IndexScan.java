@@ -2,6 +2,7 @@
 package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -27,8 +28,9 @@ public final class IndexScan implements PlanNode {
    * @param fields the number of those fields
    * @param ofElements whether the values themselves are wanted, not documents: a document may come
    *     once for each element, and one with null does not stand for those without the field
+   * @param skipsStrings false if equal keys may stand for strings that the query tells apart
    */
-  public record Distinct(int fields, boolean ofElements) {}
+  public record Distinct(int fields, boolean ofElements, boolean skipsStrings) {}
 
   /**
    * Creates a scan.
@@ -61,9 +63,9 @@ public final class IndexScan implements PlanNode {
         : this;
   }
 
-  /** The scan that jumps from each value to the next. */
+  /** The scan without a filter that jumps from each value to the next. */
   public IndexScan distinct(Distinct wanted) {
-    return new IndexScan(index, bounds, backward, filter, "DISTINCT_SCAN", wanted);
+    return new IndexScan(index, bounds, backward, null, "DISTINCT_SCAN", wanted);
   }
 
   /** Equal for scans that return all keys of the same one range; null for other scans. */
@@ -127,10 +129,7 @@ public final class IndexScan implements PlanNode {
         byte[] bound = seeker == null ? null : seeker.boundAfter(row.key, row.types);
         if (bound != null) {
           walk.skipTo(bound);
-        } else if (isFirstKey(row) && (filter == null || filter.accepts(row, reader, stats))) {
-          if (distinct != null) {
-            skipEqual(row);
-          }
+        } else if (distinct != null ? takeFirstOfEqual(row) : take(row)) {
           return true;
         }
       }
@@ -152,9 +151,6 @@ public final class IndexScan implements PlanNode {
     }
 
     private boolean isFirstKey(Row row) {
-      if (distinct != null && distinct.ofElements()) {
-        return true;
-      }
       if (seen == null && reader.isMultikey(index)) {
         // also if the first array was added after planning
         seen = new RecordIdSet(memory(reader));
@@ -164,8 +160,12 @@ public final class IndexScan implements PlanNode {
       return first;
     }
 
-    /** Passes over the keys that begin as that of the row does. */
-    private void skipEqual(Row row) {
+    private boolean take(Row row) {
+      return isFirstKey(row) && (filter == null || filter.accepts(row, reader, stats));
+    }
+
+    /** Takes a key, and passes over those that begin alike if it stands for them. */
+    private boolean takeFirstOfEqual(Row row) {
       KeyReader values = new KeyReader(row.key, row.types);
       int start = 0;
       int end = 0;
@@ -173,25 +173,29 @@ public final class IndexScan implements PlanNode {
         start = end;
         end = values.skip(index.fields().get(i).descending());
       }
+      IndexField field = index.fields().get(distinct.fields() - 1);
       // null and undefined take one byte
-      if (!distinct.ofElements() || end - start > 1 || standsForValue(row, row.key[start])) {
+      Value nullish =
+          distinct.ofElements() && end - start == 1
+              ? new KeyReader(new byte[] {row.key[start]}, new byte[0]).next(field.descending())
+              : Value.TRUE;
+      boolean isValue = distinct.ofElements() && !nullish.isNullish();
+      if (!isValue && !isFirstKey(row)) {
+        return false;
+      }
+      if ((distinct.skipsStrings() || KeyReader.canRestore(row.types))
+          && (!nullish.isNullish() || has(row, field.path(), nullish))) {
         KeyRange equal = IndexBounds.startingWith(Arrays.copyOf(row.key, end));
         walk.skipTo(backward ? equal.low() : equal.high());
       }
+      return true;
     }
 
     /** A missing field has the key null too, and an empty array the key undefined. */
-    private boolean standsForValue(Row row, byte key) {
-      IndexField field = index.fields().get(distinct.fields() - 1);
-      Value value = new KeyReader(new byte[] {key}, new byte[0]).next(field.descending());
-      if (!value.isNullish()) {
-        return true;
-      }
-      if (row.document == null) {
-        stats.docsExamined++;
-        row.document = reader.document(row.recordId);
-      }
-      return row.document != null && field.path().valueIn(row.document).type() == value.type();
+    private boolean has(Row row, FieldPath path, Value nullish) {
+      stats.docsExamined++;
+      row.document = reader.document(row.recordId);
+      return row.document != null && path.valueIn(row.document).type() == nullish.type();
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.sort.SortPattern;
+import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.plan.CoveredProjection;
 import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.PlanNode;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -16,24 +18,11 @@ import java.util.stream.IntStream;
 final class DistinctAccess {
   private DistinctAccess() {}
 
-  /**
-   * The way through the first suitable of these uses of indexes, or null.
-   *
-   * @param hasOtherWay whether something else than these narrows the query down
-   */
-  static Access among(List<IndexAccess> uses, OnePerValue wanted, boolean hasOtherWay) {
-    long bounded =
-        uses.stream()
-            .filter(use -> use.choice().isBounded() && use.choice().hasAllMatches())
-            .count();
+  /** The way through the first of these uses that jumps once for each value, or null. */
+  static Access direct(List<IndexAccess> uses, OnePerValue wanted) {
     Access fetching = null;
     for (IndexAccess use : uses) {
-      IndexChoice choice = use.choice();
-      // to seek in each value of an earlier field may cost more than another index does
-      boolean direct =
-          choice.isBounded() && choice.distinctFieldOf(wanted.path()) <= choice.listed();
-      boolean alone = !hasOtherWay && bounded <= (choice.isBounded() ? 1 : 0);
-      Access access = direct || alone ? through(use, wanted) : null;
+      Access access = isDirect(use, wanted) ? through(use, wanted) : null;
       if (access != null && access.rows() instanceof CoveredProjection) {
         return access;
       }
@@ -42,10 +31,23 @@ final class DistinctAccess {
     return fetching;
   }
 
+  /** The ways that jump, however often; another plan may be cheaper. */
+  static List<Access> all(List<IndexAccess> uses, OnePerValue wanted) {
+    return uses.stream().map(use -> through(use, wanted)).filter(Objects::nonNull).toList();
+  }
+
+  /** Otherwise it seeks in each value of an earlier field, or cannot jump over strings. */
+  private static boolean isDirect(IndexAccess use, OnePerValue wanted) {
+    IndexChoice choice = use.choice();
+    return (choice.isBounded() || !choice.hasConditions())
+        && choice.tellsStringsApart()
+        && IndexField.holding(wanted.path(), choice.index().fields()) <= choice.listed();
+  }
+
   private static Access through(IndexAccess use, OnePerValue wanted) {
     IndexChoice choice = use.choice();
     boolean elements = wanted.pick() == OnePerValue.Pick.EACH_ELEMENT;
-    int field = choice.distinctFieldOf(wanted.path());
+    int field = IndexField.holding(wanted.path(), choice.index().fields());
     boolean last = wanted.pick() == OnePerValue.Pick.LAST;
     // read backward, a value that comes twice would end with the wrong document
     boolean once = last && wanted.order() == null;
@@ -74,7 +76,7 @@ final class DistinctAccess {
     }
     IndexScan scan =
         new IndexScan(choice.index(), choice.bounds(), (order < 0) != last, null)
-            .distinct(new IndexScan.Distinct(field + 1, elements));
+            .distinct(new IndexScan.Distinct(field + 1, elements, choice.tellsStringsApart()));
     PlanNode rows =
         choice.index().isMultikey(field)
             ? CoveredProjection.ofElements(scan, field, use.scope().spec().needed())

@@ -204,6 +204,10 @@ final class FieldBounds {
     return all;
   }
 
+  boolean hasSameCollation() {
+    return sameCollation;
+  }
+
   /** Whether the keys within the bounds of a field compare as the query compares their values. */
   boolean compareAlike(int field) {
     Intervals bounds = fields.get(field).keys();

@@ -157,11 +157,13 @@ final class IndexChoice {
 
   /**
    * Whether it can be expected to beat a scan of the collection. A negation only leaves some values
-   * out, and a range in arrays may have many keys of each document.
+   * out, and a range in arrays, or no bounds at all there, may have many keys of each document.
    */
   boolean isNarrow() {
-    if (readsManyPaths()) {
-      return false;
+    for (int i = 0; i < index.fields().size() && index.isMultikey(); i++) {
+      if (index.isMultikey(i) && fields.of(i).isEmpty()) {
+        return false;
+      }
     }
     for (int i = 0; i < index.fields().size() && bounds.fields().get(i) != null; i++) {
       if (!fields.of(i).isEmpty()) {
@@ -172,12 +174,6 @@ final class IndexChoice {
       }
     }
     return false;
-  }
-
-  /** Whether it reads a wildcard index for more than the values at one path. */
-  private boolean readsManyPaths() {
-    return index.definition().keys() instanceof WildcardKeys keys
-        && index.isMultikey(keys.position());
   }
 
   /** Whether one of these conjuncts narrows down the keys that are read. */
@@ -290,11 +286,9 @@ final class IndexChoice {
     return bounds.given() == null && FieldBounds.firstNumber(index.fields().get(field).path()) < 0;
   }
 
-  /**
-   * The field in which equal keys at that path stand for values that the query finds equal; or -1.
-   */
-  int distinctFieldOf(FieldPath path) {
-    return index.collation().isSimple() ? IndexField.holding(path, index.fields()) : fieldOf(path);
+  /** Whether strings with equal keys are equal for the query. */
+  boolean tellsStringsApart() {
+    return index.collation().isSimple() || fields.hasSameCollation();
   }
 
   /** The field that holds the values at that path, and compares them as the query does; or -1. */

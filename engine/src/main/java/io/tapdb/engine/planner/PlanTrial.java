@@ -92,6 +92,12 @@ final class PlanTrial {
     return anyOrdered ? Math.min(rows, candidate.window().wanted()) : rows;
   }
 
+  /** Whether a plan's only rival has to read the whole collection. */
+  boolean hasOnlyScanAsRival(Candidate running) {
+    Candidate last = candidates.getLast();
+    return candidates.size() == 2 && last != running && last.isScan() && !last.endsEarly();
+  }
+
   /** The rows after which a plan has shown its worth; a sort returns none while its rivals do. */
   long firstBatch(Candidate candidate) {
     return anyOrdered && !candidate.ordered() ? Long.MAX_VALUE : FIRST_BATCH;
@@ -177,7 +183,8 @@ final class PlanTrial {
     List<Outcome> outcomes = new ArrayList<>();
     long allowed = budget;
     for (Candidate candidate : inTurn) {
-      Outcome outcome = attempt(candidate, reader.lend(), allowed, goal, candidate == running);
+      Outcome outcome =
+          attempt(candidate, reader.lend(), allowed, goal, running != null && candidate != running);
       if (outcome.progress() == Progress.FINISHED) {
         allowed = Math.min(allowed, Math.max(outcome.examined(), (long) outcome.cost()) + 1);
       }
@@ -188,7 +195,7 @@ final class PlanTrial {
   }
 
   private Outcome attempt(
-      Candidate candidate, Reader reader, long budget, Progress goal, boolean isRunning) {
+      Candidate candidate, Reader reader, long budget, Progress goal, boolean isChange) {
     boolean counts = goal == Progress.FINISHED && !candidate.endsEarly() && !readsDocuments;
     long allowed =
         counts ? budget : Math.min(budget, Math.max(GROWTH * LAST_BUDGET, budget / GROWTH));
@@ -218,8 +225,8 @@ final class PlanTrial {
     long late =
         fetches ? Math.min(attempt.withoutDocument, candidate.window().returnedOf(rows)) : 0;
     double cost = 1 + stage.keysExamined() + DOCUMENT * (stage.docsExamined() + late);
-    cost *= (candidate.ordered() ? 1 : HANDICAP) * (candidate.isScan() ? HANDICAP : 1);
-    cost /= (isRunning ? HANDICAP : 1) * (progress == Progress.NONE ? results + 1 : 1);
+    cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
+    cost /= progress == Progress.NONE ? results + 1 : 1;
     return new Outcome(candidate, progress, results, reader.examined(), cost, stage);
   }
 

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
@@ -139,22 +140,30 @@ public final class Planner {
       return List.of(byId);
     }
     List<IndexAccess> uses = paths.all();
-    Access distinct =
-        spec.onePerValue() == null
-            ? null
-            : DistinctAccess.among(uses, spec.onePerValue(), !branches.all().isEmpty());
-    if (distinct != null) {
-      return List.of(distinct);
+    OnePerValue one = spec.onePerValue();
+    Access direct = one == null ? null : DistinctAccess.direct(uses, one);
+    if (direct != null) {
+      return List.of(direct);
     }
+    List<Access> jumping = one == null ? List.of() : DistinctAccess.all(uses, one);
     uses.removeIf(use -> !use.choice().hasAllMatches());
-    List<Access> rivals = rivals(uses, branches, repeated);
+    List<Access> rivals = rivals(uses, branches, repeated, !jumping.isEmpty());
     if (byId != null) {
       rivals.replaceAll(each -> each.name().equals(byId.name()) ? byId : each);
     }
-    return rivals;
+    return jumping.isEmpty() ? rivals : List.of(cheapest(jumping, rivals));
   }
 
-  private List<Access> rivals(List<IndexAccess> uses, OrAccess branches, boolean repeated) {
+  /** A plan that leaves rows out cannot take over from another, so it is chosen once. */
+  private Access cheapest(List<Access> jumping, List<Access> rivals) {
+    List<Access> ways = new ArrayList<>(jumping);
+    ways.addAll(rivals);
+    List<Candidate> tried = ways.stream().map(this::candidate).toList();
+    return ways.get(tried.indexOf(new PlanTrial(tried, false).cheapest(scope().reader())));
+  }
+
+  private List<Access> rivals(
+      List<IndexAccess> uses, OrAccess branches, boolean repeated, boolean hasOtherWay) {
     List<Access> found = new ArrayList<>();
     boolean indexGivesOrder = spec.sort() != null;
     if (collection.isTimeSeries() && hint.index() == null && allowed == null) {
@@ -180,7 +189,7 @@ public final class Planner {
       boolean looksFurther = !repeated && found.stream().noneMatch(Access::narrow);
       addWideWays(uses, looksFurther, found);
     }
-    if (found.isEmpty()) {
+    if (found.isEmpty() && (!hasOtherWay || isFreeToChoose())) {
       found.add(hint.index() == null ? byScan(scanDirection() < 0) : byHintedIndex());
     }
     return found;

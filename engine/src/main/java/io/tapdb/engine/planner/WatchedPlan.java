@@ -100,6 +100,11 @@ final class WatchedPlan implements PlanNode {
         reader.after(Math.max(tolerated - waste, tolerated / 2), this::look);
         return;
       }
+      long hopeless = trial.hasOnlyScanAsRival(current) ? reader.records() / PlanTrial.GROWTH : 0;
+      if (spent < hopeless) {
+        reader.after(hopeless - spent, this::look);
+        return;
+      }
       PlanTrial.Outcome best =
           untried && found < trial.firstBatch(current)
               ? trial.begin(reader, current).getFirst()

@@ -29,6 +29,9 @@ public final class QueryPlans {
   /** The planners of the operators that have their own kinds of indexes. */
   private static final List<SpecialAccess> SPECIAL = List.of(new TextAccess(), new GeoAccess());
 
+  /** A scan of more documents is no rival for a plan that ends within an attempt. */
+  private static final int SCANNED_IN_VAIN = 10_000;
+
   private final PlanCache cache = new PlanCache();
   private final IndexFilters filters = new IndexFilters();
   private final IndexUses uses = new IndexUses();
@@ -75,7 +78,11 @@ public final class QueryPlans {
   /** The plan for a first batch from memory. Rivals would need a trial, or the plan cache. */
   ScanAttempt toAttempt(ParsedQuery query, Reader reader) {
     List<Candidate> candidates = planner(query, reader).candidates(false);
-    if (candidates.size() > 1) {
+    boolean scansMuch =
+        candidates.size() == 2
+            && candidates.getLast().isScan()
+            && reader.records() > SCANNED_IN_VAIN;
+    if (candidates.size() > 1 && !scansMuch) {
       throw WouldBlock.INSTANCE;
     }
     QueryPlan plan = QueryPlan.of(candidates.getFirst());

@@ -16,7 +16,6 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.TimeSeries;
-import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.plan.SeriesStage;
 import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.request.FindRequest;
@@ -62,9 +61,10 @@ record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
   }
 
   private static boolean comesAfterTested(String path, Dependencies tested, IndexEntry index) {
-    for (IndexField each : index.fields()) {
-      String field = each.path().text();
-      if (field.equals(path) || (field.endsWith("$**") && tested.covers(path))) {
+    for (int i = 0; i < index.fields().size(); i++) {
+      String field = index.fields().get(i).path().text();
+      if ((field.equals(path) && !index.isMultikey(i))
+          || (field.endsWith("$**") && tested.covers(path))) {
         return true;
       }
       if (!tested.covers(field)) {

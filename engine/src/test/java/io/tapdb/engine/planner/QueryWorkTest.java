@@ -249,9 +249,12 @@ class QueryWorkTest {
     FindRequest ranges = TestEngine.query("{zone: {$gte: 0}, at: {$gt: 100}}");
     assertThat(reads.distinct(ranges, "zone", jumps).doc().size()).isEqualTo(4);
     assertThat(reads.distinct(TestEngine.query("{}"), "rare", jumps).doc().size()).isEqualTo(8);
+    index("{x: 1, zone: 1}, collation: {locale: 'en'}", "{x: 1, name: 1}");
+    assertThat(reads.distinct(TestEngine.query("{x: {$lt: 2}}"), "zone", jumps).doc().size())
+        .isEqualTo(4);
     engine.delete("{tags: []}", true);
     assertThat(reads.distinct(TestEngine.query("{}"), "tags", jumps).doc().size()).isEqualTo(2);
-    assertThat(jumps.keys).isLessThan(20);
+    assertThat(jumps.keys).isLessThan(30);
     assertThat(jumps.documents).isZero();
   }
 }
