@@ -155,6 +155,12 @@ final class CostComparison implements CostTolerance.Probe {
   }
 
   @Override
+  public boolean costsTooMuchWithoutCache(BsonDocument request) {
+    tapdb.forgetPlans();
+    return costsTooMuch(request);
+  }
+
+  @Override
   public boolean costsTooMuch(BsonDocument request) {
     return tapdb.measure(request).cost().excessOver(mongod.measure(request).cost()).isPresent();
   }

@@ -19,6 +19,11 @@ class CostJudgingTest {
     }
 
     @Override
+    public boolean costsTooMuchWithoutCache(BsonDocument request) {
+      return true;
+    }
+
+    @Override
     public boolean costsTooMuch(BsonDocument request) {
       return isCostly;
     }

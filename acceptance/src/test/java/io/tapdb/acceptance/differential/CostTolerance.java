@@ -20,6 +20,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     long count(BsonDocument count);
 
     boolean costsTooMuch(BsonDocument request);
+
+    boolean costsTooMuchWithoutCache(BsonDocument request);
   }
 
   /** A request that costs too much. */
@@ -32,7 +34,13 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
           new CostTolerance(
               "A wildcard index notes the paths with arrays in 64 bits",
-              CostTolerance::sharesBitOfArrays));
+              CostTolerance::sharesBitOfArrays),
+          new CostTolerance(
+              "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
+          new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin));
+
+  /** The most keys that a document has in an index with an array. */
+  private static final int MAX_ELEMENTS = 4;
 
   private static final Pattern OF_WILDCARD = Pattern.compile("\\$_path: 1, ([\\w.]+):");
   private static final List<String> ARRAYS = List.of("tags", "scores", "items", "mixed");
@@ -82,7 +90,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
       return read > 0 && tapdb.documents() <= mongod.keys() + read;
     }
     return new Cost(
-            tapdb.keys() - (skipsKeys ? read : 0),
+            Math.max(0, tapdb.keys() - (skipsKeys ? MAX_ELEMENTS * read : 0)),
             tapdb.documents() - read,
             tapdb.sorts(),
             tapdb.plan())
@@ -121,6 +129,26 @@ record CostTolerance(String quote, Predicate<Excess> test) {
             bit ->
                 WildcardKeys.mayHaveArray(1L << bit, one, one.size())
                     && WildcardKeys.mayHaveArray(1L << bit, other, 1));
+  }
+
+  /** MongoDB has read a collection once for a hash table, and TapDB has read an index first. */
+  private static boolean hashesLater(Excess excess) {
+    Cost mongod = excess.mongod;
+    long throughIndex = excess.tapdb.keys() - mongod.keys();
+    return joins(excess.query)
+        && throughIndex > 0
+        && throughIndex <= 2 * (mongod.documents() - mongod.keys())
+        && new Cost(mongod.keys(), excess.tapdb.documents() - throughIndex, false, "")
+            .excessOver(mongod)
+            .isEmpty();
+  }
+
+  private static boolean trustsInJoin(Excess excess) {
+    return joins(excess.query) && !excess.probe.costsTooMuchWithoutCache(excess.query.request());
+  }
+
+  private static boolean joins(Query query) {
+    return query.stages().stream().anyMatch(stage -> stage.containsKey("$lookup"));
   }
 
   /** It stops at the first matches in no order, and finding all of them costs no more. */
