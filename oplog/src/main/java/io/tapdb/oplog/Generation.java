@@ -18,13 +18,21 @@ record Generation(int number, long cut) {
   private static final String FILE = Oplog.GENERATION_FILE;
   private static final int BYTES = 16;
 
+  static TwinFile file(LogDisk disk) {
+    return new TwinFile(disk, FILE, Generation::isSound);
+  }
+
+  private static boolean isSound(byte[] bytes) {
+    return bytes.length == BYTES
+        && RecordFormat.crc(bytes, 4, BYTES - 4) == RecordFormat.getInt(bytes, 0);
+  }
+
   static Generation read(LogDisk disk) throws IOException {
-    byte[] bytes = disk.read(FILE);
+    byte[] bytes = file(disk).read();
     if (bytes == null) {
       return new Generation(1, 0);
     }
-    if (bytes.length != BYTES
-        || RecordFormat.crc(bytes, 4, BYTES - 4) != RecordFormat.getInt(bytes, 0)) {
+    if (!isSound(bytes)) {
       throw new OplogDamagedException(
           "the oplog file "
               + FILE
@@ -40,7 +48,7 @@ record Generation(int number, long cut) {
     RecordFormat.putInt(bytes, 4, next.number);
     RecordFormat.putLong(bytes, 8, next.cut);
     RecordFormat.putInt(bytes, 0, RecordFormat.crc(bytes, 4, BYTES - 4));
-    disk.replace(FILE, bytes);
+    file(disk).replace(bytes);
     return next;
   }
 

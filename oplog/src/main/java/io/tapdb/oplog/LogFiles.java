@@ -78,7 +78,8 @@ final class LogFiles {
   private SegmentHeader guess(String name, LogFile file) throws IOException {
     Part before = parts.isEmpty() ? null : parts.getLast();
     long base = before == null ? 0 : before.limit();
-    SegmentHeader unknown = new SegmentHeader(number(name), base, 0, 0, 1, 0, OpTime.NULL);
+    SegmentHeader unknown =
+        new SegmentHeader(SegmentHeader.number(name), base, 0, 0, 1, 0, OpTime.NULL);
     SegmentWalk walk = new SegmentWalk(name, file, unknown, generation, file.size());
     if (!walk.next()) {
       return unknown;
@@ -86,18 +87,14 @@ final class LogFiles {
     return new SegmentHeader(unknown.number(), base, 0, walk.firstLink(), 1, 0, walk.opTime());
   }
 
-  private static long number(String name) {
-    try {
-      return Long.parseUnsignedLong(name.substring(0, name.length() - ".log".length()), 16);
-    } catch (NumberFormatException foreign) {
-      return 0;
-    }
-  }
-
   /** Removes the segments that a start would drop, whose entries were never acknowledged. */
   void keep(List<Segment> found) {
     List<Long> kept = found.stream().map(segment -> segment.header().number()).toList();
-    parts.removeIf(part -> !part.readable() || !kept.contains(part.header().number()));
+    long first = kept.isEmpty() ? 0 : kept.getFirst();
+    parts.removeIf(
+        part ->
+            part.header().number() >= first
+                && (!part.readable() || !kept.contains(part.header().number())));
   }
 
   /** Reports headers that cannot be read, and files that are missing or too short. */

@@ -17,6 +17,9 @@ import java.util.Set;
  * when it was written. If a witness found anywhere is a position after the valid records,
  * acknowledged entries may be lost and the log is damaged. Otherwise what follows them was never
  * acknowledged, and the log is truncated there.
+ *
+ * <p>Damage before the newest entry that the stable store holds is passed over: a start needs none
+ * of those entries.
  */
 final class LogScan {
   private final LogDisk disk;
@@ -25,12 +28,14 @@ final class LogScan {
   private final Set<String> passedOver = new HashSet<>();
   private long witnessed;
   private String discarded;
+  private final List<String> passed = new ArrayList<>();
 
   /**
    * The state of a log as found.
    *
    * @param forced position up to which it is known to be on disk; later entries can be read, but
    *     may be in the page cache only
+   * @param passed the files with damage that was passed over
    */
   record Result(
       Generation generation,
@@ -39,7 +44,8 @@ final class LogScan {
       long end,
       int link,
       OpTime last,
-      String torn) {}
+      String torn,
+      List<String> passed) {}
 
   private LogScan(LogDisk disk, Generation generation) {
     this.disk = disk;
@@ -55,14 +61,19 @@ final class LogScan {
    */
   static Result run(LogDisk disk, OpTime from) throws IOException {
     LogScan scan = new LogScan(disk, Generation.read(disk));
-    scan.openSegments();
+    scan.openSegments(from);
     return scan.walk(from);
   }
 
-  private void openSegments() throws IOException {
+  private void openSegments(OpTime from) throws IOException {
     List<String> names =
         disk.list().stream().filter(name -> name.endsWith(".log")).sorted().toList();
-    for (String name : names) {
+    SegmentChain chain = new SegmentChain(disk, generation, names);
+    int first = chain.firstUsable(from);
+    if (first > 0) {
+      passed.add(names.get(first - 1));
+    }
+    for (String name : names.subList(first, names.size())) {
       LogFile file = disk.open(name);
       SegmentHeader header = SegmentHeader.read(file);
       if (header != null && !generation.admits(header.base(), header.generation())) {
@@ -76,6 +87,10 @@ final class LogScan {
       }
       join(name, header);
       segments.add(new Segment(header, file, header.base() + SegmentHeader.BYTES, null));
+    }
+    String lost = chain.lostEnd(segments.isEmpty() ? null : segments.getLast());
+    if (lost != null) {
+      throw damaged(lost);
     }
     for (int i = 1; i < segments.size(); i++) {
       segments.get(i - 1).end(segments.get(i).header().previousEnd());
@@ -135,7 +150,7 @@ final class LogScan {
 
   private Result walk(OpTime from) throws IOException {
     if (segments.isEmpty()) {
-      return new Result(generation, segments, 0, 0, 0, OpTime.NULL, discarded);
+      return new Result(generation, segments, 0, 0, 0, OpTime.NULL, discarded, passed);
     }
     int at = startingSegment(from);
     OpTime last = OpTime.NULL;
@@ -146,8 +161,19 @@ final class LogScan {
       RecordReader records = new RecordReader(segment.file());
       long offset = SegmentHeader.BYTES;
       witness(segment);
-      while (records.moveTo(offset, recordsEnd(at))
-          && follows(segment, offset, records.frame(), link)) {
+      while (true) {
+        if (!records.moveTo(offset, recordsEnd(at))
+            || !follows(segment, offset, records.frame(), link)) {
+          long resumed = from.isAfter(last) ? records.nextAfter(last, offset, recordsEnd(at)) : -1;
+          if (resumed < 0 || records.frame().opTime().isAfter(from)) {
+            break;
+          }
+          passed.add(SegmentHeader.fileName(segment.header().number()));
+          // what the store holds was on disk
+          witnessed = Math.max(witnessed, segment.base() + resumed);
+          index.afterGap();
+          offset = resumed;
+        }
         last = records.frame().opTime();
         link = records.checksum();
         witnessed = Math.max(witnessed, records.frame().forced());
@@ -238,9 +264,11 @@ final class LogScan {
     if (begunOnly) {
       broken.file().close();
       long before = at == 0 ? 0 : broken.header().previousEnd();
-      return new Result(generation, segments.subList(0, at), witnessed, before, link, last, torn);
+      return new Result(
+          generation, segments.subList(0, at), witnessed, before, link, last, torn, passed);
     }
-    return new Result(generation, segments.subList(0, at + 1), witnessed, end, link, last, torn);
+    return new Result(
+        generation, segments.subList(0, at + 1), witnessed, end, link, last, torn, passed);
   }
 
   /**

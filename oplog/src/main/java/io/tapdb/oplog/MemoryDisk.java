@@ -229,6 +229,14 @@ public final class MemoryDisk implements LogDisk {
     content.durable[position] = value;
   }
 
+  /** Cuts a file that is not open. */
+  public synchronized void cut(String name, int length) {
+    Content content = files.get(name);
+    content.now = Arrays.copyOf(content.now, length);
+    content.durable = Arrays.copyOf(content.durable, length);
+    content.dirty.clear(length / SECTOR, Integer.MAX_VALUE);
+  }
+
   /** Changes a byte of a small file. */
   public synchronized void damageSmallFile(String name, int position, byte value) {
     smallFiles.get(name)[position] = value;

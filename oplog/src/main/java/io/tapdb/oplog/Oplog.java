@@ -24,6 +24,7 @@ public final class Oplog implements Closeable {
 
   private final LogDisk disk;
   private final String recoveryMessage;
+  private final List<String> passedDamage;
 
   private Generation generation;
   private final Segments segments;
@@ -40,6 +41,7 @@ public final class Oplog implements Closeable {
   private Oplog(LogDisk disk, OplogSettings settings, LogScan.Result found, Generation generation) {
     this.disk = disk;
     this.recoveryMessage = found.torn();
+    this.passedDamage = found.passed();
     this.generation = generation;
     this.segments = new Segments(disk, found.segments());
     this.space = new OplogSpace(this, disk, segments, settings);
@@ -59,14 +61,15 @@ public final class Oplog implements Closeable {
    * <p>Entries that may not have been synced are made durable before this returns: see {@link
    * UnsyncedEntries}.
    *
-   * @param replayFrom the newest entry that the stable store already holds; older ones are not
-   *     checked now
+   * @param replayFrom the newest entry that the stable store already holds; damage in older ones
+   *     does not matter
    * @throws OplogDamagedException when entries that had been durable cannot be read
    */
   public static Oplog open(LogDisk disk, OplogSettings settings, OpTime replayFrom)
       throws IOException {
     disk.force();
     LogScan.Result found = LogScan.run(disk, replayFrom);
+    Generation.file(disk).mend();
     UnsyncedEntries.write(found);
     Generation generation = found.generation();
     if (found.torn() != null) {
@@ -85,6 +88,17 @@ public final class Oplog implements Closeable {
       }
     }
     return oplog;
+  }
+
+  /** Deletes the log of that directory without reading it; it must not be open. */
+  public static void discard(LogDisk disk) throws IOException {
+    new Segments(disk, List.of()).deleteUnused();
+    Generation.file(disk).delete();
+  }
+
+  /** The segments in which opening found damage, all of it in entries that need no replay. */
+  public List<String> passedDamage() {
+    return passedDamage;
   }
 
   /**

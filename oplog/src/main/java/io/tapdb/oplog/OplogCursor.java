@@ -79,14 +79,7 @@ public final class OplogCursor {
     if (!records.moveTo(offset, written - segment.base())) {
       records.invalidate();
       if (!records.moveTo(offset, written - segment.base())) {
-        String file = SegmentHeader.fileName(segment.header().number());
-        throw new OplogDamagedException(
-            file,
-            "segment "
-                + file
-                + " of the oplog cannot be read at byte "
-                + offset
-                + "; restore this member from another one or a backup");
+        throw segment.damagedAt(offset);
       }
     }
     opTime = records.frame().opTime();

@@ -110,7 +110,7 @@ final class PendingWrites {
     for (Run run : runs) {
       Segment segment = run.segment;
       if (run.position == segment.base() + SegmentHeader.BYTES) {
-        byte[] header = segment.header().encode();
+        byte[] header = segment.header().encode(segment.file().size());
         segment.file().write(0, header, 0, header.length);
       }
       segment.file().write(run.position - segment.base(), run.bytes, 0, run.length);

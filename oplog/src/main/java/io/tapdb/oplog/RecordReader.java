@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.oplog;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -112,6 +113,19 @@ final class RecordReader {
     return -1;
   }
 
+  /**
+   * Moves to the first valid record beyond a damaged one that is newer than an entry.
+   *
+   * @return its offset, or -1 when there is none before the limit
+   */
+  long nextAfter(OpTime entry, long damaged, long limit) throws IOException {
+    long offset = damaged;
+    do {
+      offset = nextCandidate(offset + 8, limit, 1, Integer.MAX_VALUE);
+    } while (offset >= 0 && !(moveTo(offset, limit) && frame().opTime().isAfter(entry)));
+    return offset;
+  }
+
   /** Whether any byte from the offset to the limit is not zero. */
   boolean hasBytes(long from, long limit) throws IOException {
     return firstByte(from, limit) < limit;
@@ -167,7 +181,11 @@ final class RecordReader {
       window = new byte[wanted];
     }
     windowLength = 0;
-    file.read(offset, window, 0, wanted);
+    try {
+      file.read(offset, window, 0, wanted);
+    } catch (EOFException cut) {
+      throw new OplogDamagedException("a segment of the oplog has been cut: " + cut.getMessage());
+    }
     windowStart = offset;
     windowLength = wanted;
     return true;

@@ -76,7 +76,7 @@ final class Segment {
     RecordReader records = new RecordReader(file);
     long offset = floor(opTime) - base();
     long limit = Math.min(written, end) - base();
-    while (records.moveTo(offset, limit) && !records.frame().opTime().isAfter(opTime)) {
+    while (moveTo(records, offset, limit) && !records.frame().opTime().isAfter(opTime)) {
       if (records.frame().opTime().equals(opTime)) {
         return true;
       }
@@ -99,7 +99,7 @@ final class Segment {
     RecordReader records = new RecordReader(file);
     long offset = floor(mark) - base();
     long limit = Math.min(written, end) - base();
-    while (records.moveTo(offset, limit)
+    while (moveTo(records, offset, limit)
         && Long.compareUnsigned(records.frame().opTime().timestamp(), timestamp) < 0) {
       found = records.frame().opTime();
       offset = records.next();
@@ -131,7 +131,7 @@ final class Segment {
   End endAfter(OpTime last) throws IOException {
     RecordReader records = new RecordReader(file);
     End found = new End(floor(last), 0);
-    while (records.moveTo(found.position() - base(), end - base())
+    while (moveTo(records, found.position() - base(), end - base())
         && !records.frame().opTime().isAfter(last)) {
       found = new End(base() + records.next(), records.checksum());
     }
@@ -164,10 +164,31 @@ final class Segment {
     SparseIndex read = new SparseIndex();
     RecordReader records = new RecordReader(file);
     long offset = SegmentHeader.BYTES;
-    while (records.moveTo(offset, end - base())) {
-      read.offer(records.frame().opTime(), (int) offset);
-      offset = records.next();
+    OpTime last = OpTime.NULL;
+    while (offset >= 0 && offset < end - base()) {
+      if (records.moveTo(offset, end - base())) {
+        last = records.frame().opTime();
+        read.offer(last, (int) offset);
+        offset = records.next();
+      } else {
+        read.afterGap();
+        offset = records.nextAfter(last, offset, end - base());
+      }
     }
     return read;
+  }
+
+  /** Whether there is a record at that offset. Damage must not look like the end of the log. */
+  private boolean moveTo(RecordReader records, long offset, long limit) throws IOException {
+    if (offset < limit && !records.moveTo(offset, limit)) {
+      throw damagedAt(offset);
+    }
+    return offset < limit;
+  }
+
+  OplogDamagedException damagedAt(long offset) {
+    String name = SegmentHeader.fileName(header.number());
+    return new OplogDamagedException(
+        name, "segment " + name + " of the oplog cannot be read at byte " + offset);
   }
 }

@@ -2,6 +2,7 @@
 package io.tapdb.oplog;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -24,6 +25,7 @@ record SegmentHeader(
   private static final long MAGIC = 0x5441504442_4c4f47L;
   private static final int VERSION = 1;
   private static final int USED = 72;
+  private static final int SIZE_BYTES = 12;
   private static final int MARK_AT = 512;
   private static final int MARK_BYTES = 16;
 
@@ -43,6 +45,35 @@ record SegmentHeader(
     return bytes;
   }
 
+  /** The header, and after it the size of its file with a checksum of its own. */
+  byte[] encode(long fileBytes) {
+    byte[] bytes = Arrays.copyOf(encode(), USED + SIZE_BYTES);
+    RecordFormat.putLong(bytes, USED + 4, fileBytes);
+    RecordFormat.putInt(bytes, USED, RecordFormat.crc(bytes, USED + 4, SIZE_BYTES - 4));
+    return bytes;
+  }
+
+  /** Whether a file with a header is shorter than it was; releases up to 0.7.0 noted no size. */
+  static boolean isCut(LogFile file) throws IOException {
+    return notedSize(file) > file.size();
+  }
+
+  private static long notedSize(LogFile file) throws IOException {
+    byte[] bytes = new byte[SIZE_BYTES];
+    file.read(USED, bytes, 0, SIZE_BYTES);
+    boolean sound = RecordFormat.getInt(bytes, 0) == RecordFormat.crc(bytes, 4, SIZE_BYTES - 4);
+    return sound ? RecordFormat.getLong(bytes, 4) : 0;
+  }
+
+  /** The number in the name of a segment; 0 for another name. */
+  static long number(String name) {
+    try {
+      return Long.parseUnsignedLong(name.substring(0, name.length() - ".log".length()), 16);
+    } catch (NumberFormatException foreign) {
+      return 0;
+    }
+  }
+
   /**
    * The header of a file, or null if the file has none: it is a spare, its header is torn, or power
    * failed while it was being created and it is too short for one.
@@ -58,6 +89,10 @@ record SegmentHeader(
       return null;
     }
     int version = RecordFormat.getInt(bytes, 8);
+    if (Integer.bitCount(version ^ VERSION) == 1 && notedSize(file) > 0) {
+      // a flipped bit: no checksum covers the version, and only this one has a size there
+      return null;
+    }
     if (version != VERSION) {
       throw new IOException(
           "the oplog has format " + version + ", this version of TapDB reads format " + VERSION);

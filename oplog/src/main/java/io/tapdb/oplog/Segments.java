@@ -86,7 +86,8 @@ final class Segments {
   void deleteUnused() throws IOException {
     List<String> used =
         oldestFirst.stream().map(s -> SegmentHeader.fileName(s.header().number())).toList();
-    for (String name : disk.list()) {
+    // the newest first: a gap before a file would look like damage
+    for (String name : disk.list().stream().sorted().toList().reversed()) {
       if (name.endsWith(".log") && !used.contains(name)) {
         disk.delete(name);
       }

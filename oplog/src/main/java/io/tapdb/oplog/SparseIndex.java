@@ -13,14 +13,21 @@ final class SparseIndex {
   private final List<Point> points = new ArrayList<>();
   private long offered;
   private int lastOffset;
+  private boolean afterGap;
 
   /** Adds an entry if the last one added is far enough before it. Offsets must increase. */
   synchronized void offer(OpTime opTime, int offset) {
     offered++;
     lastOffset = offset;
-    if (points.isEmpty() || offset - points.getLast().offset() >= STEP_BYTES) {
+    if (afterGap || points.isEmpty() || offset - points.getLast().offset() >= STEP_BYTES) {
       points.add(new Point(opTime, offset));
     }
+    afterGap = false;
+  }
+
+  /** The next entry follows damage, and is added so that readers can begin there. */
+  synchronized void afterGap() {
+    afterGap = true;
   }
 
   /** The number of all entries of the segment; a truncation takes them to be of one size. */

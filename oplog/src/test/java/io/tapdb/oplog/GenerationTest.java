@@ -40,6 +40,9 @@ class GenerationTest {
     Generation.read(disk).next(disk, 4711);
     byte[] sound = disk.read("GENERATION");
     assertThat(sound).hasSize(16);
+    disk.delete("GENERATION");
+    assertThat(Generation.read(disk)).as("from the twin").isEqualTo(new Generation(2, 4711));
+    disk.delete("GENERATION.2");
     for (int i = 0; i < sound.length; i++) {
       byte[] changed = sound.clone();
       changed[i] ^= 0x40;

@@ -113,6 +113,63 @@ class OplogDamageTest {
         .isInstanceOf(OplogDamagedException.class);
   }
 
+  private static void harm(MemoryDisk disk, String name, RandomGenerator random)
+      throws IOException {
+    int at = random.nextInt(random.nextInt(4) == 0 ? 80 : Entries.SMALL.segmentBytes());
+    switch (random.nextInt(4)) {
+      case 0 -> disk.delete(name);
+      case 1 -> disk.cut(name, at);
+      default -> disk.damage(name, at, (byte) (disk.content(name)[at] ^ 4));
+    }
+  }
+
+  @Test
+  void aNewestSegmentThatIsCutOrMissingIsNoticed() {
+    Seeds.forEach(
+        300,
+        random -> {
+          int entries = random.nextInt(1, 250);
+          MemoryDisk disk = diskWith(entries, random, true);
+          Oplog.open(disk, Entries.SMALL, OpTime.NULL).close();
+          harm(disk, newestUsed(disk), random);
+          check(disk, entries, false);
+        });
+  }
+
+  @Test
+  void damageBeforeTheReplayPointDoesNotStopAStart() {
+    Seeds.forEach(
+        300,
+        random -> {
+          MemoryDisk disk = diskWith(400, random, random.nextBoolean());
+          Oplog sound = Oplog.open(disk, Entries.SMALL, OpTime.NULL);
+          OpTime from = Entries.at(random.nextInt(200, 400));
+          List<String> needed = Entries.read(sound, from);
+          Segment holding = sound.segmentFor(from);
+          String name = SegmentHeader.fileName(holding.header().number());
+          long before = holding.endAfter(sound.before(from.timestamp())).position();
+          if (random.nextBoolean() && !holding.header().first().equals(from)) {
+            int at = random.nextInt(SegmentHeader.BYTES, (int) (before - holding.base()));
+            disk.damage(name, at, (byte) (disk.content(name)[at] ^ 4));
+          } else {
+            harm(disk, disk.list().get(random.nextInt(disk.list().indexOf(name))), random);
+          }
+          Oplog opened = Oplog.open(disk, Entries.SMALL, from);
+          assertThat(opened.has(from)).isTrue();
+          assertThat(Entries.read(opened, from)).isEqualTo(needed);
+        });
+  }
+
+  /** A follower that is told so rolls back. */
+  @Test
+  void aDamagedEntryIsNotTakenForOneThatTheLogLacks() throws IOException {
+    MemoryDisk disk = diskWith(400, Seeds.random(1), true);
+    disk.damage(disk.list().getFirst(), SegmentHeader.BYTES + 20, (byte) 77);
+    Oplog oplog = Oplog.open(disk, Entries.SMALL, Entries.at(390));
+    assertThat(oplog.has(Entries.at(5))).isTrue();
+    assertThatThrownBy(() -> oplog.has(Entries.at(0))).isInstanceOf(OplogDamagedException.class);
+  }
+
   @Test
   void aSpareSegmentCutShortByAPowerLossIsCreatedAgain() throws IOException {
     for (int size : new int[] {0, 40, 600, SegmentHeader.BYTES - 1, SegmentHeader.BYTES}) {

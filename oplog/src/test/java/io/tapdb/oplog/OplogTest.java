@@ -247,9 +247,9 @@ class OplogTest {
   void anotherFormatIsRefusedNamingBothVersions() throws IOException {
     Oplog oplog = open();
     append(oplog, 0, 1);
-    disk.damage(disk.list().getFirst(), 11, (byte) 9);
+    disk.damage(disk.list().getFirst(), 11, (byte) 2);
     assertThatThrownBy(this::open)
-        .hasMessageContaining("format 9")
+        .hasMessageContaining("format 2")
         .hasMessageContaining("format 1");
   }
 
