@@ -79,7 +79,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has found damage in {{ $value }} of its files."
-          description: replSetHealth on that member names them, and says what to do. Look at its disk.
+          description: replSetHealth on that member names them, and says whether it heals. Look at its disk.
       - alert: TapDBScrubOverdue
         expr: tapdb_scrub_age_seconds{job="tapdb"} > 7 * 86400
         for: 30m

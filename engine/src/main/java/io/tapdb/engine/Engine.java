@@ -301,6 +301,12 @@ public final class Engine implements AutoCloseable {
     local.lane().close();
   }
 
+  /** Refuses writes and entries from now on, because a store is damaged; reads go on. */
+  public void freeze() {
+    replicated.lane().freeze();
+    local.lane().freeze();
+  }
+
   /** Whether there are no reads or plans in progress; checked before the stores are closed. */
   public boolean isUnused() {
     return replicated.store().isUnused() && local.store().isUnused();

@@ -18,6 +18,7 @@ import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.BsonDocuments;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.data.SmallFileRepair;
 import io.tapdb.replica.history.LogTap;
 import io.tapdb.replica.link.feed.FeedContext;
 import io.tapdb.replica.link.feed.Feeds;
@@ -42,6 +43,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.scrub.SmallFileMender;
 import io.tapdb.replica.scrub.WatchedDisk;
 import io.tapdb.replica.session.ClusterClock;
 import io.tapdb.replica.session.ClusterTimePeers;
@@ -99,6 +101,7 @@ final class NodeAssembly {
                     new RedactingLog(log, parameters.redactClientLogData::get),
                     parameters::logLevels));
     this.files = new MemberFiles(ports.oplogDisk());
+    mendFiles();
     checkStoredSet();
     if (settings.isMember() && !files.readOnlyBackup().isEmpty()) {
       throw new IOException("these data were restored with --read-only; start without --replSet");
@@ -110,6 +113,13 @@ final class NodeAssembly {
     this.cursors =
         new Cursors(
             ports.random(), ports.clock(), settings.limits().openCursors(), memory.cursors());
+  }
+
+  private void mendFiles() throws IOException {
+    if (!settings.isMember()) {
+      files.acceptRemovedConfig();
+    }
+    SmallFileRepair.run(files, ports.log());
   }
 
   /** Refuses the directory of another set before recovery changes anything in it. */
@@ -154,6 +164,7 @@ final class NodeAssembly {
     ReplicaNode node = node(member);
     log.listen(node.history()::logged);
     member.start();
+    new SmallFileMender(ports, data.damage(), parameters).start();
     Forming.start(member, ports, rules.founding());
     return node;
   }

@@ -153,7 +153,7 @@ public final class ReplicaNode implements AutoCloseable {
     context.engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
     context.access().onLogin(context.requestHooks().audit());
     context.requestHooks().audit().started();
-    KeysInProfile.delete(context.engine(), ports.log());
+    data.use(() -> KeysInProfile.delete(context.engine(), ports.log()));
     checkpoints.restore();
     ttl.start();
     sessions.start();

@@ -16,6 +16,7 @@ import io.tapdb.replica.command.admin.TransactionStatus;
 import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.command.replset.SetFacts;
 import io.tapdb.replica.concern.ConcernWaiters;
+import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.RequestHooks;
@@ -53,7 +54,7 @@ final class StatusSections {
     sections.add(new Section("backups", true, backups::status));
     sections.add(new Section("catalogStats", true, new CatalogStatus(node.data())::write));
     sections.add(new Section("connections", true, requests::connections));
-    sections.add(new Section("damage", true, node.data().damage()::status));
+    sections.add(new Section("damage", true, into -> damage(node, into)));
     sections.add(new Section("disk", true, into -> disk(node.process().disk(), into)));
     sections.add(new Section(Compatibility.ID, true, hooks.compatibility()::status));
     sections.add(new Section("flowControl", true, into -> hooks.flow().status().write(into)));
@@ -84,6 +85,13 @@ final class StatusSections {
     sections.add(new Section("oplog", false, store::oplog));
     sections.add(new Section("mirroredReads", false, into -> hooks.mirror().write(into)));
     return sections;
+  }
+
+  private static void damage(NodeContext node, DocWriter into) {
+    node.data().damage().status(into);
+    boolean isSound = node.data().damage().all().isEmpty();
+    into.put("healing", (isSound ? Condition.Healing.NONE : node.healing()).toString())
+        .put("healings", node.data().condition().healings().get());
   }
 
   private static void disk(ProcessFacts.Disk disk, DocWriter into) {

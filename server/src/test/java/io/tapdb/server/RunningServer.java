@@ -117,6 +117,10 @@ public final class RunningServer implements AutoCloseable {
     return new RawClient(port());
   }
 
+  public NodeProcess process() {
+    return process;
+  }
+
   /** Stops the node, whose collections must be valid, and which must have met no bug. */
   @Override
   public void close() throws IOException {

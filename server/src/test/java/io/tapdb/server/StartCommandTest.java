@@ -296,7 +296,7 @@ class StartCommandTest {
     Files.writeString(base.resolve("CURRENT"), "garbage");
     assertThat(refused("--dbpath", dbpath(), "--port", "0"))
         .contains("the store in " + base + " cannot be opened (")
-        .contains("restore a backup", "if its data directory is emptied");
+        .contains("restore a backup", "if it is started with --replSet");
   }
 
   @Test

@@ -33,7 +33,11 @@ class DamagedCopiesTest {
 
   @Test
   void damageDoesNotTravel() throws Exception {
-    SetShape shape = SetShape.of(1).withMemory(256, 32).withJvmFlag("-XX:TieredStopAtLevel=1");
+    SetShape shape =
+        SetShape.of(1)
+            .withParameter("maxHealingsPerDay", 0)
+            .withMemory(256, 32)
+            .withJvmFlag("-XX:TieredStopAtLevel=1");
     try (TestCluster started = TestCluster.start(directory.resolve("set"), shape)) {
       set = started;
       fill();

@@ -146,6 +146,7 @@ class AlertsTest {
     try (Stream<Path> files = Files.walk(Path.of(volume(ordinal)))) {
       format = files.filter(file -> file.endsWith("FORMAT")).findFirst().orElseThrow();
     }
+    client.admin(member, "{setParameter: 1, maxHealingsPerDay: 0}");
     run("mv", format.toString(), format + ".aside");
     client.admin(member, "{scrub: 1}");
     alerts.await("TapDBDamageFound");

@@ -31,6 +31,7 @@ class DocsTest {
           "PyMongo",
           "MongoEngine",
           "WiredTiger",
+          "TigerBeetle",
           "MongoServerError",
           "MongoBulkWriteError",
           "TapServerError",

@@ -40,6 +40,7 @@ final class CoreState {
   private MemberState dataState;
   private boolean tooStale;
   private boolean mayLackAcknowledged;
+  private Event.FitnessChanged fitness = Event.FitnessChanged.FULL;
   private int maintenance;
   private int syncSourceId = -1;
   private long frozenUntil;
@@ -89,6 +90,10 @@ final class CoreState {
     dataState = changed.state();
     tooStale = changed.tooStale();
     mayLackAcknowledged &= !changed.hasAllAcknowledged();
+  }
+
+  void fitnessChanged(Event.FitnessChanged changed) {
+    fitness = changed;
   }
 
   void setSyncSource(int memberId) {
@@ -144,7 +149,16 @@ final class CoreState {
 
   /** Whether entries that this member acknowledged may be missing from its log. */
   boolean mayLackAcknowledged() {
-    return mayLackAcknowledged;
+    return mayLackAcknowledged || promised().isAfter(lastWritten());
+  }
+
+  private OpTime promised() {
+    return config.version().term() == ConfigVersion.NO_TERM ? OpTime.NULL : fitness.promised();
+  }
+
+  /** Whether its files are sound enough to be primary. */
+  boolean canLead() {
+    return fitness.canLead();
   }
 
   /** How often maintenance was started and not ended. */
@@ -248,7 +262,8 @@ final class CoreState {
 
   /** This member as a voter. */
   Voter voter(OptionalInt healthyPrimary) {
-    OpTime known = mayLackAcknowledged ? OpTime.NULL : lastWritten();
+    OpTime newest = promised().isAfter(lastWritten()) ? promised() : lastWritten();
+    OpTime known = mayLackAcknowledged ? OpTime.NULL : newest;
     return new Voter(
         config, isArbiter(), election.term(), election.lastVote(), known, healthyPrimary);
   }

@@ -91,6 +91,7 @@ public final class ElectionCore {
       case Event.ProgressSeen seen -> progressSeen(seen);
       case Event.LogMoved moved -> logMoved(moved);
       case Event.DataStateChanged changed -> requests.dataState(changed);
+      case Event.FitnessChanged changed -> requests.fitness(changed);
       case Event.SyncSourceChanged changed -> core.setSyncSource(changed.memberId());
       case Event.CaughtUp caughtUp -> {
         if (leads(caughtUp.term())) {

@@ -31,6 +31,9 @@ record Eligibility(CoreState core) {
     if (core.mayLackAcknowledged()) {
       return Optional.of("it may lack entries that it has acknowledged");
     }
+    if (!core.canLead()) {
+      return Optional.of("its files are damaged");
+    }
     if (core.isShuttingDown()) {
       return Optional.of("it is shutting down");
     }

@@ -71,6 +71,18 @@ public sealed interface Event {
   record LogMoved(LogPositions log, Position committed) implements Event {}
 
   /**
+   * What damage to its files allows this member to do.
+   *
+   * @param promised it votes as if its log reached at least this entry, which it may have
+   *     acknowledged before that log was replaced
+   * @param canLead whether it may become or stay primary
+   */
+  record FitnessChanged(OpTime promised, boolean canLead) implements Event {
+    /** Of a sound member. */
+    public static final FitnessChanged FULL = new FitnessChanged(OpTime.NULL, true);
+  }
+
+  /**
    * The state of this member's data changed.
    *
    * @param state STARTUP2, RECOVERING, ROLLBACK or SECONDARY

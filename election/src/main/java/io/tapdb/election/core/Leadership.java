@@ -14,6 +14,11 @@ final class Leadership {
   /** How often it retries to install the configuration of its own term. */
   private static final long RECONFIGURE_MILLIS = 1000;
 
+  /** How long a damaged primary waits for a successor to catch up. */
+  private static final long DAMAGED_MILLIS = 2000;
+
+  private static final String DAMAGED = "its files are damaged";
+
   private final CoreState core;
   private final RoleTransitions roles;
   private final ElectionCounters tally;
@@ -143,6 +148,14 @@ final class Leadership {
       roles.stepDown("it lost contact with a majority of the voters");
       return;
     }
+    if (!core.canLead() && !isWritable()) {
+      roles.stepDown(DAMAGED);
+      return;
+    }
+    if (!core.canLead() && attempt == null) {
+      beginStepDown(
+          new StepDownAttempt(Outbox.NOBODY, 0, core.now() + DAMAGED_MILLIS, true, false));
+    }
     if (attempt != null && settleAttempt()) {
       return;
     }
@@ -163,7 +176,8 @@ final class Leadership {
     if (ready || (late && wanted.force())) {
       attempt = null;
       core.freezeUntil(later(core.now(), wanted.frozenMillis()));
-      roles.stepDown(wanted.leaving() ? "this member is shutting down" : "it was asked to");
+      String asked = wanted.leaving() ? "this member is shutting down" : "it was asked to";
+      roles.stepDown(wanted.token() == Outbox.NOBODY ? DAMAGED : asked);
       core.out.confirm(wanted.token());
       if (core.settings().handoff()) {
         roles.handover().begin();

@@ -123,6 +123,13 @@ final class OperatorRequests {
     }
   }
 
+  void fitness(Event.FitnessChanged event) {
+    core.fitnessChanged(event);
+    if (!event.canLead()) {
+      roles.abortCandidacy("its files are damaged");
+    }
+  }
+
   void dataState(Event.DataStateChanged event) {
     core.dataStateChanged(event);
     if (core.stateAsFollower() != MemberState.SECONDARY) {

@@ -11,6 +11,9 @@ import org.bson.BsonValue;
 
 /** Collects the effects of the event that is being processed. */
 final class Outbox {
+  /** The token of something that the core does of its own accord, and answers to nobody. */
+  static final long NOBODY = Long.MIN_VALUE;
+
   private List<Effect> effects = new ArrayList<>();
 
   void add(Effect effect) {
@@ -18,11 +21,15 @@ final class Outbox {
   }
 
   void confirm(long token) {
-    effects.add(new Effect.Confirm(token, ""));
+    if (token != NOBODY) {
+      effects.add(new Effect.Confirm(token, ""));
+    }
   }
 
   void refuse(long token, CoreRefusal.Kind kind, String message) {
-    effects.add(new Effect.Refuse(token, new CoreRefusal(kind, message)));
+    if (token != NOBODY) {
+      effects.add(new Effect.Refuse(token, new CoreRefusal(kind, message)));
+    }
   }
 
   /**

@@ -16,6 +16,7 @@ final class Admission {
   private volatile boolean diskFull;
   private volatile boolean held;
   private volatile boolean closed;
+  private volatile boolean damaged;
 
   Admission(VersionStore store, Journal journal, WriteGateHolder leadership) {
     this.store = store;
@@ -40,6 +41,15 @@ final class Admission {
   void close() {
     closed = true;
     held = false;
+  }
+
+  /** Makes damage the reason that is given once it is closed. */
+  void damaged() {
+    damaged = true;
+  }
+
+  TapdbException whyClosed() {
+    return damaged ? Refusals.damaged() : Refusals.shuttingDown();
   }
 
   boolean isClosed() {
@@ -105,7 +115,7 @@ final class Admission {
   /** The error for a write that has reached its turn but cannot be committed; null if it can. */
   TapdbException refusal(WriteJob<?> job) {
     if (closed) {
-      return Refusals.shuttingDown();
+      return whyClosed();
     }
     return isGateReplaced(job) ? WriteGate.replacedError() : refusal(job, room(job));
   }

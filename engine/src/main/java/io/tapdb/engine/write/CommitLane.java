@@ -6,6 +6,7 @@ import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
@@ -32,7 +33,8 @@ import java.util.function.Consumer;
  * from another node.
  *
  * <p>Any exception other than a {@link TapdbException} is a broken invariant and goes to the fault
- * handler; the lane then stays occupied, so nothing more is written.
+ * handler; the lane then stays occupied, so nothing more is written. Damaged data go there too, but
+ * the lane then refuses all writes: what was published can still be read.
  */
 public final class CommitLane implements Writer {
   /** What a thread commits for others before it hands the lane to a worker: a few milliseconds. */
@@ -350,6 +352,12 @@ public final class CommitLane implements Writer {
     resume();
   }
 
+  /** Refuses every write from now on, because the store is damaged. */
+  public void freeze() {
+    admission.damaged();
+    close();
+  }
+
   private void drain() {
     drain(STINT_BYTES);
   }
@@ -360,18 +368,10 @@ public final class CommitLane implements Writer {
       long left = stintBytes;
       LaneItem item = queue.next();
       while (item != null) {
-        boolean done = true;
-        switch (item) {
-          case WriteJob<?> job -> writeProcessor.run(job);
-          case TransactionStatement<?> statement -> transactions.waits().run(statement);
-          case LaneItem.Errand errand -> errand.work().run();
-          case OplogBatch batch -> {
-            if (!step(batch)) {
-              return;
-            }
-            done = passed(batch);
-          }
+        if (!run(item)) {
+          return;
         }
+        boolean done = !(item instanceof OplogBatch batch) || passed(batch);
         if (done && !queue.done()) {
           return;
         }
@@ -388,6 +388,39 @@ public final class CommitLane implements Writer {
     }
   }
 
+  /** Does an item, or a part of a batch; false if the lane now belongs to other threads. */
+  private boolean run(LaneItem item) {
+    try {
+      switch (item) {
+        case WriteJob<?> job -> writeProcessor.run(job);
+        case TransactionStatement<?> statement -> transactions.waits().run(statement);
+        case LaneItem.Errand errand -> errand.work().run();
+        case OplogBatch batch -> {
+          return step(batch);
+        }
+      }
+    } catch (RuntimeException failure) {
+      abandon(item, failure);
+    }
+    return true;
+  }
+
+  /** Ends an item that has met damage, and may be half done; rethrows any other failure. */
+  private void abandon(LaneItem item, RuntimeException failure) {
+    if (DamagedDataException.in(failure) == null) {
+      throw failure;
+    }
+    // first, so that nothing half done is flushed
+    onFault.accept(failure);
+    freeze();
+    switch (item) {
+      case WriteJob<?> job -> job.failed(Refusals.damaged());
+      case TransactionStatement<?> statement -> statement.fail(Refusals.damaged());
+      case OplogBatch batch -> batch.fail(Refusals.damaged());
+      case LaneItem.Errand errand -> {}
+    }
+  }
+
   private void guarded(Runnable work) {
     try {
       work.run();
@@ -399,7 +432,7 @@ public final class CommitLane implements Writer {
   /** Applies a part of a batch; false if the lane now belongs to threads that prepare it. */
   private boolean step(OplogBatch batch) {
     if (admission.isClosed()) {
-      batch.fail(Refusals.shuttingDown());
+      batch.fail(admission.whyClosed());
       return true;
     }
     if (leadership.gate().isOpen()) {
@@ -410,7 +443,11 @@ public final class CommitLane implements Writer {
 
   /** Continues on the thread that was the last to finish its part of a batch. */
   private void endPause(OplogBatch batch) {
-    entryApplier.put(batch);
+    try {
+      entryApplier.put(batch);
+    } catch (RuntimeException failure) {
+      abandon(batch, failure);
+    }
     if (!passed(batch) || queue.done()) {
       drain();
     }

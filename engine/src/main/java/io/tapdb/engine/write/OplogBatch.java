@@ -6,6 +6,7 @@ import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class OplogBatch implements LaneItem {
 
   private Reservation held = Reservation.UNCOUNTED;
   private TapdbException failure;
+  private volatile DamagedDataException damage;
   private int from;
   private int to;
 
@@ -122,6 +124,7 @@ final class OplogBatch implements LaneItem {
   void fail(TapdbException why) {
     from = entries.size();
     failure = why;
+    held.close();
   }
 
   /** Notifies the listener that the batch is done. */
@@ -198,11 +201,17 @@ final class OplogBatch implements LaneItem {
       }
     } catch (AppliedMemory.Enough enough) {
       end.accumulateAndGet(firstOfOpTime, Math::min);
+    } catch (DamagedDataException unreadable) {
+      // for the thread that finishes last, which owns the lane
+      damage = unreadable;
     }
   }
 
   /** Applies the run, and returns its last optime. */
   OpTime put(Applier applier) {
+    if (damage != null) {
+      throw damage;
+    }
     Arrays.fill(writes, end.get(), to, null);
     to = end.get();
     OpTime last = OpTime.NULL;

@@ -12,6 +12,13 @@ final class Refusals {
     return new TapdbException(ErrorCode.INTERRUPTED_AT_SHUTDOWN, "the node is shutting down");
   }
 
+  /** Has the code of a shutdown, after which drivers try another member. */
+  static TapdbException damaged() {
+    return new TapdbException(
+        ErrorCode.INTERRUPTED_AT_SHUTDOWN,
+        "this node writes no more, because its data on disk are damaged; see replSetHealth");
+  }
+
   static TapdbException tooLarge(long bytes) {
     return new TapdbException(
         ErrorCode.TRANSACTION_TOO_LARGE,

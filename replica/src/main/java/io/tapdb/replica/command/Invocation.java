@@ -369,7 +369,7 @@ public final class Invocation {
       // a run inside another request, which fails in its place
       throw failure;
     } else {
-      fail(errors.errorFor(String.valueOf(command().firstName()), failure));
+      errors.answer(String.valueOf(command().firstName()), failure, this::fail);
     }
   }
 

@@ -45,7 +45,7 @@ public record RunStep(NodeData data, ProcessFacts process, FailPoints failPoints
     Command command = invocation.found();
     if (command.spec().has(CommandSpec.Trait.WITHOUT_DATA)) {
       command.run(invocation);
-    } else if (!data.use(() -> run(command, invocation))) {
+    } else if (!data.useOrThrow(() -> run(command, invocation))) {
       throw NodeData.dataUnavailable();
     }
   }

@@ -54,7 +54,7 @@ public final class Steps {
       // for PlacementStep, which moves the request to a worker
       throw elsewhere;
     } catch (RuntimeException | StackOverflowError bug) {
-      invocation.fail(errors.errorFor(String.valueOf(invocation.command().firstName()), bug));
+      errors.answer(String.valueOf(invocation.command().firstName()), bug, invocation::fail);
     }
   }
 }

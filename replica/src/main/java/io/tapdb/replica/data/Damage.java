@@ -53,6 +53,7 @@ public record Damage(
   public enum Notice {
     START,
     READ,
+    WRITE,
     COMPACTION,
     SCRUB,
     VALIDATE,

@@ -5,8 +5,10 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.DamagedDataException;
+import io.tapdb.oplog.LogDisk;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,6 +64,35 @@ public final class DamageRecord {
   public void status(DocWriter into) {
     List<Doc> files = all().stream().map(each -> each.describe().build()).toList();
     into.put("count", files.size()).putDocs("files", files);
+  }
+
+  /** Records the damage that has caused a failure; false if it has another cause. */
+  public boolean met(Throwable failure, Damage.Notice noticedBy) {
+    DamageCause cause = DamageCause.in(failure);
+    if (cause != null) {
+      found(cause.kind(), cause.file(), noticedBy, cause.reason());
+    }
+    return cause != null;
+  }
+
+  /** Whether damage of that kind is known. */
+  public synchronized boolean has(Damage.Kind kind) {
+    return known.stream().anyMatch(each -> each.kind() == kind);
+  }
+
+  /** Forgets the damage in segments that the oplog has dropped. */
+  void forgetDropped(LogDisk disk) throws IOException {
+    if (has(Damage.Kind.OPLOG)) {
+      List<String> files = disk.list();
+      // one that is missing among the others is damage in itself
+      String oldest =
+          files.stream().filter(name -> name.endsWith(".log")).sorted().findFirst().orElse("");
+      forget(
+          each ->
+              each.kind() == Damage.Kind.OPLOG
+                  && each.file().endsWith(".log")
+                  && each.file().compareTo(oldest) < 0);
+    }
   }
 
   /** What is known, the oldest first. */

@@ -3,6 +3,7 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.port.NodeLog;
@@ -33,9 +34,9 @@ final class DataShutdown {
   }
 
   /** Stops the flusher and flushes what is stable. */
-  void flush(boolean volatileStore) {
-    if (volatileStore) {
-      // a volatile store is lost with the process, so there is no point in flushing to it
+  void flush(boolean isPointless) {
+    if (isPointless) {
+      // the store is lost with the process, or damaged
       data.flusher().close();
     } else {
       data.engine().maintenance().seal();
@@ -94,7 +95,7 @@ final class DataShutdown {
       while (more) {
         more = engine.maintenance().maintain(ports.clock().millis());
       }
-    } catch (IOException refused) {
+    } catch (IOException | DamagedDataException refused) {
       warn(
           LOG_NOT_FLUSHED,
           "Not everything could be flushed; the next start replays it from the oplog",

@@ -11,7 +11,7 @@ public final class MemberFileDamagedException extends IOException {
     super(
         "the file "
             + file
-            + " is damaged; a member without its vote or configuration must not continue:"
+            + " is damaged, and so is its twin; a member without its vote or configuration must not continue:"
             + " remove its data directory and let it copy the data from another member, or restore a"
             + " backup");
   }

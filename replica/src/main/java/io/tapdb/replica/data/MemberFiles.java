@@ -8,8 +8,10 @@ import io.tapdb.election.VoteRecord;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.TwinFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
@@ -21,11 +23,11 @@ import java.util.zip.CRC32C;
  * <p>None of these can be stored in the oplog, because the oplog can be truncated and copied: a
  * member that truncated its own vote could vote twice. Each file is replaced atomically and is
  * durable when the call returns, so that an answer sent afterwards can rely on it. A file is a
- * document with a checksum; a damaged file is never treated as missing. A file that an earlier
- * process was replacing may be visible without being durable, so the directory is synced before the
- * first read.
+ * document with a checksum, and has a twin from which it is mended; if both are damaged, it is
+ * never treated as missing. A file that an earlier process was replacing may be visible without
+ * being durable, so the directory is synced before the first read.
  *
- * <p>Confined to the member's executor.
+ * <p>Confined to the member's executor, except for {@link #mend}.
  */
 public final class MemberFiles {
   private static final String VOTE = "VOTE";
@@ -160,7 +162,9 @@ public final class MemberFiles {
 
   /** Records that the data are complete. */
   public void clearSync() throws IOException {
-    disk.delete(SYNC);
+    synchronized (disk) {
+      twin(SYNC).delete();
+    }
   }
 
   /** The backup that the data were restored from only to be read; empty for ordinary data. */
@@ -189,12 +193,41 @@ public final class MemberFiles {
     return stored.get("id").int64();
   }
 
-  Doc read(String name) throws IOException {
+  /** An operator turns a member into a standalone node by removing its configuration. */
+  public void acceptRemovedConfig() throws IOException {
+    if (disk.read(CONFIG) == null && twin(CONFIG).read() != null) {
+      twin(CONFIG).delete();
+    }
+  }
+
+  /** Rewrites each damaged or missing file from its twin, and returns their names. */
+  public List<String> mend() throws IOException {
+    settle();
+    List<String> mended = new ArrayList<>();
+    synchronized (disk) {
+      for (String name : NAMES) {
+        if (twin(name).mend()) {
+          mended.add(name);
+        }
+      }
+    }
+    return mended;
+  }
+
+  private TwinFile twin(String name) {
+    return new TwinFile(disk, name, MemberFiles::isSound);
+  }
+
+  private void settle() throws IOException {
     if (!settled) {
       disk.force();
       settled = true;
     }
-    byte[] bytes = disk.read(name);
+  }
+
+  Doc read(String name) throws IOException {
+    settle();
+    byte[] bytes = twin(name).read();
     if (bytes == null) {
       return null;
     }
@@ -209,7 +242,13 @@ public final class MemberFiles {
     byte[] bytes = new byte[CHECKSUM_BYTES + document.length];
     System.arraycopy(document, 0, bytes, CHECKSUM_BYTES, document.length);
     ByteBuffer.wrap(bytes).putInt(checksum(bytes));
-    disk.replace(name, bytes);
+    if (NAMES.contains(name)) {
+      synchronized (disk) {
+        twin(name).replace(bytes);
+      }
+    } else {
+      disk.replace(name, bytes);
+    }
     settled = true;
   }
 

@@ -9,12 +9,12 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.ConfigLevel;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
-import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.catalog.CatalogMemory;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
-import io.tapdb.engine.store.StableStore;
+import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.WriteAccounts;
@@ -27,8 +27,10 @@ import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -55,9 +57,11 @@ public final class NodeData {
   private final RequiredLevels levels;
   private final MemoryTables memory;
   private final DamageRecord damage;
+  private final Condition condition = new Condition();
   private volatile OpenData now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
+  private OplogLimits limits;
   private volatile OpTime catchingUpTo = OpTime.NULL;
   private volatile Consumer<OpTime> onDurable = this::takeForStable;
   private volatile AppendListener appendListener = AppendListener.NONE;
@@ -120,28 +124,25 @@ public final class NodeData {
 
   private void open() throws IOException {
     OplogJournal journal = new OplogJournal(() -> appendListener);
-    EnginePorts stores = enginePorts(ports, journal);
-    RestoredMemory.load(
-        memory,
-        stores.stableStore().flushed(),
-        ports.oplogDisk(),
-        !files.readOnlyBackup().isEmpty());
-    Engine engine = Engine.open(engineSettings, stores, memory);
-    engine.formatGate(formatGate);
-    Oplog oplog = null;
-    try {
-      oplog = Oplog.open(ports.oplogDisk(), settings.oplog(), engine.flushed());
-      past = StartupFacts.read(files, settings.isMember());
-      whole =
-          new Recovery(engine, oplog, ports.log(), ports.clock(), past)
-              .run(settings.volatileStore());
-      openLevels(engine, oplog);
-    } catch (IOException damaged) {
-      engine.close();
-      if (oplog != null) {
-        oplog.closeFiles();
-      }
-      throw damaged;
+    past = StartupFacts.read(files, settings.isMember());
+    DataOpening opening =
+        new DataOpening(
+            ports,
+            settings,
+            new DataOpening.Lasting(engineSettings, memory, !files.readOnlyBackup().isEmpty()),
+            journal,
+            failure -> freezeOrStop(failure, Damage.Notice.WRITE));
+    opening.run(this::replay, past.member() && past.hasOtherDataMembers(), damage);
+    Engine engine = opening.engine();
+    Oplog oplog = opening.oplog();
+    for (String file : oplog.passedDamage()) {
+      damage.found(Damage.Kind.OPLOG, file, Damage.Notice.START, "old entries cannot be read");
+    }
+    if (!oplog.passedDamage().isEmpty()) {
+      damage.forgetDropped(ports.oplogDisk());
+    }
+    if (past.copying() != null) {
+      condition.promise(past.copying().until());
     }
     catchingUpTo = OpTime.NULL;
     if (whole && past.copying() != null && oplog.has(past.copying().from())) {
@@ -156,14 +157,53 @@ public final class NodeData {
     NodePorts.Threads.Background committer =
         ports.threads().committer(oplog, this::durable, ports.onFault());
     NodeMaintenance maintenance =
-        new NodeMaintenance(engine, oplog, journal, ports, settings.volatileStore());
-    maintenance.oplogLimits(
-        new OplogLimits(settings.oplog().maxBytes(), settings.oplogMinRetentionHours())
-            .withStoredSize(engine));
+        new NodeMaintenance(
+            engine,
+            oplog,
+            journal,
+            ports,
+            settings.volatileStore(),
+            new NodeMaintenance.OnDamage(
+                damage, failure -> freezeOrStop(failure, Damage.Notice.COMPACTION)));
+    maintenance.oplogLimits(limits);
     NodePorts.Threads.Background flusher =
         ports.threads().flusher(maintenance, maintenance, ports.onFault());
     journal.open(oplog, committer::wake, flusher::wake);
     now = new OpenData(engine, oplog, journal, maintenance, committer, flusher);
+    if (condition.isFrozen()) {
+      maintenance.freeze();
+      engine.freeze();
+    }
+  }
+
+  private void replay(Engine engine, Oplog oplog, Set<Damage.Kind> lost) throws IOException {
+    condition.opening(lost);
+    engine.formatGate(formatGate);
+    whole =
+        lost.isEmpty()
+            && new Recovery(engine, oplog, ports.log(), ports.clock(), past)
+                .run(settings.volatileStore());
+    openLevels(engine, oplog);
+    limits =
+        new OplogLimits(settings.oplog().maxBytes(), settings.oplogMinRetentionHours())
+            .withStoredSize(engine);
+  }
+
+  /**
+   * Freezes the data if damage has caused a failure after which they cannot change safely, and
+   * stops the node at any other.
+   */
+  public void freezeOrStop(Throwable failure, Damage.Notice noticedBy) {
+    if (DamageCause.in(failure) == null) {
+      ports.onFault().accept(failure);
+      return;
+    }
+    condition.freeze();
+    if (now != null) {
+      now.maintenance().freeze();
+      now.engine().freeze();
+    }
+    damage.met(failure, noticedBy);
   }
 
   private void openLevels(Engine engine, Oplog oplog) throws IOException {
@@ -171,27 +211,6 @@ public final class NodeData {
     int ofConfig = config == null ? 0 : ConfigLevel.of(SetConfig.parse(BsonDocuments.tree(config)));
     boolean showsAll = whole && !oplog.last().isAfter(engine.published());
     levels.opened(whole ? StoredLevel.read(engine) : 0, showsAll, ofConfig);
-  }
-
-  private static EnginePorts enginePorts(NodePorts ports, OplogJournal journal) throws IOException {
-    StableStore stable = ports.stores().stableStore();
-    try {
-      return new EnginePorts(
-          stable,
-          ports.stores().spillStore(),
-          ports.stores().cache(),
-          ports.stores().localStore(),
-          ports.spills(),
-          journal,
-          ports.clock(),
-          ports.random(),
-          ports.workers(),
-          ports.workers().processors(),
-          ports.onFault());
-    } catch (IOException damaged) {
-      stable.close();
-      throw damaged;
-    }
   }
 
   private void durable(OpTime durable) {
@@ -263,6 +282,18 @@ public final class NodeData {
     return damage;
   }
 
+  /** What damage has made of the data. */
+  public Condition condition() {
+    return condition;
+  }
+
+  /** Begins or continues a copy that is to replace the stable store. */
+  public StableStoreImport beginImport() throws IOException {
+    return condition.lost().contains(Damage.Kind.STORE)
+        ? ports.stores().beginImport()
+        : engine().stableStore().beginImport();
+  }
+
   /** The size of the heap. */
   public long heapBytes() {
     return settings.heapBytes();
@@ -320,9 +351,21 @@ public final class NodeData {
   /**
    * Runs a task that uses the data.
    *
-   * @return false if they are closed at the moment; the task is not run then
+   * @return false if they are closed at the moment, or the task has ended at damage
    */
   public boolean use(Runnable task) {
+    try {
+      return useOrThrow(task);
+    } catch (DamagedDataException | UncheckedIOException failure) {
+      if (damage.met(failure, Damage.Notice.READ)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /** The same for a caller that handles damage itself. */
+  public boolean useOrThrow(Runnable task) {
     if (!uses.enter()) {
       return false;
     }
@@ -364,9 +407,13 @@ public final class NodeData {
         () -> {
           try {
             closeForChange();
+            OpTime last = now.oplog().last();
             change.make(now.oplog());
             now.oplog().close();
             open();
+            if (condition.lost().contains(Damage.Kind.OPLOG)) {
+              condition.promise(last);
+            }
             engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
           } catch (IOException failed) {
             ports.onFault().accept(failed);
@@ -375,6 +422,12 @@ public final class NodeData {
           uses.open();
           done.run();
         });
+  }
+
+  /** Like {@link #reopen}, for a change that puts a copy in place. */
+  public void install(Runnable interrupt, Replacement what, Change change, Runnable done) {
+    condition.promise(what.promised());
+    reopen(interrupt, log -> what.make(ports, settings, damage, log, change), done);
   }
 
   private void whenUnused(Runnable interrupt, long deadline, Runnable then) {
@@ -433,7 +486,7 @@ public final class NodeData {
     waiters.advance(last.oplog().durable());
     // messages that still arrive from other members find the data closed
     uses.close();
-    shutdown.flush(settings.volatileStore());
+    shutdown.flush(settings.volatileStore() || condition.isStuck());
     shutdown.closeFiles(quiet, uses.isUnused());
   }
 }

@@ -4,7 +4,9 @@ package io.tapdb.replica.data;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.io.Flusher;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;
+import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.port.NodeClock;
@@ -22,7 +24,7 @@ import java.util.function.Consumer;
  *
  * <p>If the disk is full, each step is retried every time, so that the node recovers as soon as
  * there is space; until then writes that need space are refused. After other disk errors the work
- * is retried for some time, then the node stops.
+ * is retried for some time, then the node stops. Damage ends the flushes, and nothing else.
  */
 public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Listener {
   private static final int LOG_DISK_FULL = 7310010;
@@ -48,6 +50,9 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final boolean volatileStore;
   private final OplogSizeWarning watermark;
   private final DiskStall stall;
+  private final OnDamage onDamage;
+  private final LogDisk disk;
+  private volatile boolean frozen;
   private final AtomicReference<ImageLimits> imageLimits = new AtomicReference<>();
   private long imageBytes;
   private long imagesDroppedAt;
@@ -63,12 +68,26 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private record ImageLimits(long from, long bytes) {}
 
   /**
+   * Who is told about damage.
+   *
+   * @param freeze called when a flush has met some, or has been refused because a compaction has
+   */
+  record OnDamage(DamageRecord known, Consumer<Throwable> freeze) {}
+
+  /**
    * Creates the maintenance of a node.
    *
    * @param volatileStore whether a restart needs the whole oplog
    */
-  public NodeMaintenance(
-      Engine engine, Oplog oplog, OplogJournal journal, NodePorts ports, boolean volatileStore) {
+  NodeMaintenance(
+      Engine engine,
+      Oplog oplog,
+      OplogJournal journal,
+      NodePorts ports,
+      boolean volatileStore,
+      OnDamage onDamage) {
+    this.onDamage = onDamage;
+    this.disk = ports.oplogDisk();
     this.engine = engine;
     this.oplog = oplog;
     this.journal = journal;
@@ -102,7 +121,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   /** The current disk error, or null. */
   public String problem() {
-    return problem;
+    return frozen ? "the data on disk are damaged" : problem;
   }
 
   /** Whether the disk has refused a write for lack of room, and has had none since. */
@@ -120,8 +139,30 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     return segmentsDropped.get();
   }
 
+  /** Leaves the stores alone from now on. */
+  void freeze() {
+    frozen = true;
+  }
+
   @Override
   public boolean maintain(long nowMillis) throws IOException {
+    if (frozen) {
+      // entries are still received, and count for a majority
+      prepareSpare();
+      return false;
+    }
+    try {
+      return work(nowMillis);
+    } catch (IOException | DamagedDataException failed) {
+      if (DamageCause.in(failed) == null) {
+        throw failed;
+      }
+      onDamage.freeze().accept(failed);
+      return false;
+    }
+  }
+
+  private boolean work(long nowMillis) throws IOException {
     DiskFullException refused = null;
     boolean worked = false;
     try {
@@ -184,6 +225,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     int dropped = oplog.space().retire(engine.flushed(), keepFrom);
     segmentsDropped.addAndGet(dropped);
     if (dropped > 0) {
+      onDamage.known().forgetDropped(disk);
       log.debug(
           NodeLog.Component.STORAGE,
           LOG_DROPPED,

@@ -3,10 +3,12 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogCursor;
+import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
 import java.io.IOException;
@@ -61,7 +63,9 @@ public final class Recovery {
       return past.copying() == null || holds(past.copying());
     }
     if (past.copying() == null) {
-      throw new IOException(misfit);
+      throw endsEarly()
+          ? new OplogDamagedException(misfit)
+          : new IOException(misfit, new DamagedFileException("", "the oplog does not continue it"));
     }
     log.warn(
         NodeLog.Component.RECOVERY,
@@ -143,7 +147,7 @@ public final class Recovery {
               + ", not with the first write: the data before that are missing. Restore this"
               + " member from another one or from a backup";
     }
-    if (oplog.isEmpty() || flushed.isAfter(oplog.last())) {
+    if (endsEarly()) {
       return "the oplog ends at "
           + oplog.last()
           + ", before the data on disk, which reach to "
@@ -160,6 +164,10 @@ public final class Recovery {
           + " backup";
     }
     return null;
+  }
+
+  private boolean endsEarly() {
+    return engine.flushed().isAfter(oplog.last());
   }
 
   private void replay() throws IOException {
@@ -203,8 +211,11 @@ public final class Recovery {
   private void flushIfThereIsRoom() throws IOException {
     try {
       flush();
-    } catch (DiskFullException full) {
-      // maintenance reports it once the node serves requests
+    } catch (IOException refused) {
+      // maintenance reports these two once the node serves requests
+      if (!(refused instanceof DiskFullException) && DamageCause.in(refused) == null) {
+        throw refused;
+      }
     }
   }
 

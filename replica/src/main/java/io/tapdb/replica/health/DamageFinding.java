@@ -2,6 +2,7 @@
 package io.tapdb.replica.health;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.data.Damage;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +16,12 @@ public final class DamageFinding {
    *
    * @param host the member; empty if the node is in no set
    */
-  public static Optional<Finding> of(String host, List<Damage> found) {
+  public static Optional<Finding> of(String host, List<Damage> found, Condition.Healing healing) {
     if (found.isEmpty()) {
       return Optional.empty();
     }
-    DocWriter facts = new DocWriter().put("host", host).openArray("files");
+    DocWriter facts =
+        new DocWriter().put("host", host).put("healing", healing.toString()).openArray("files");
     found.forEach(each -> facts.addOpen().copyAll(each.describe().build()).close());
     Damage first = found.getFirst();
     String text =
@@ -28,7 +30,8 @@ public final class DamageFinding {
             + first.reason()
             + ")"
             + (found.size() > 1 ? ", and " + (found.size() - 1) + " more" : "")
-            + "; it needs the data of a sound member, or of a backup";
+            + "; "
+            + healing.explanation();
     return Optional.of(new Finding("filesDamaged", text, facts.close().build()));
   }
 }

@@ -48,6 +48,12 @@ public final class Remedies {
                   "setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}, writeConcern: {w: 1}")
               + "  // on the primary";
       case "shortOfRoom" -> "db.COLLECTION.deleteMany(FILTER)  // or give the member more room";
+      case "filesDamaged" ->
+          switch (facts.get("healing").string()) {
+            case "off", "tooOften" ->
+                admin("setParameter: 1, maxHealingsPerDay: NUMBER") + "  // on this member";
+            default -> "";
+          };
       case "usersDamaged" -> admin("repairUsersAndRoles: 1");
       default -> "";
     };

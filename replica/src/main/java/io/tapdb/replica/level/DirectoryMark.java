@@ -12,6 +12,13 @@ public interface DirectoryMark {
   /** The name of its file. */
   String FILE = "FORMAT";
 
+  /** Writes the mark again as it is. */
+  default void rewrite() throws IOException {
+    synchronized (this) {
+      set(level(), data());
+    }
+  }
+
   /** For stores that no other version will ever open. */
   DirectoryMark NONE =
       new DirectoryMark() {

@@ -73,6 +73,7 @@ public final class Member implements Membership, DataEvents {
   private LogPositions seen = LogPositions.NONE;
   private Position seenCommitted = Position.NONE;
   private CoreSettings settings = CoreSettings.DEFAULT;
+  private Event.FitnessChanged fitness = Event.FitnessChanged.FULL;
   private boolean taking;
 
   private volatile SetView view;
@@ -154,6 +155,11 @@ public final class Member implements Membership, DataEvents {
   /** Reads the current end of the oplog, so that no decision is based on an old one. */
   private void lookAtLog() {
     LogPositions now = data.oplogPositions();
+    Event.FitnessChanged fit = data.fitness();
+    if (!fit.equals(fitness)) {
+      fitness = fit;
+      core.on(fit, nowMillis()).forEach(effects::run);
+    }
     Position committed = setup.progress().committed();
     if (!now.equals(seen) || !committed.equals(seenCommitted)) {
       seen = now;

@@ -7,6 +7,7 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
+import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.WritePath;
@@ -105,9 +106,19 @@ public record NodeContext(
         block[0], requestHooks.writeLock().count(), store[0], operations.refusesNewWork());
   }
 
+  /** What this node does about the damage that it knows of. */
+  public Condition.Healing healing() {
+    return hasOtherMembers() ? data.condition().healing() : Condition.Healing.NO_SOURCE;
+  }
+
+  boolean hasOtherMembers() {
+    return member.isInSet()
+        && member.view().config().filter(set -> set.members().size() > 1).isPresent();
+  }
+
   /** Where work that has changed nothing reports an unexpected exception, and goes on. */
   public InternalErrors bugs() {
-    return new InternalErrors(log, counters.internalErrors, onFault);
+    return new InternalErrors(log, counters.internalErrors, onFault, new DamagedRequests(this));
   }
 
   /** The engine that is open now. Do not keep it: rollback and initial sync reopen the data. */

@@ -63,6 +63,10 @@ public final class Parameters {
   public final Parameter<Long> numInitialSyncAttempts =
       add(Parameter.number("numInitialSyncAttempts", 10, 1, Integer.MAX_VALUE));
 
+  /** How often in 24 hours a member may replace damaged data by a copy; 0 turns healing off. */
+  public final Parameter<Long> maxHealingsPerDay =
+      add(Parameter.number("maxHealingsPerDay", 3, 0, 1000));
+
   /** The longest time that an initial sync waits for a sync source that does not answer. */
   public final Parameter<Long> initialSyncTransientErrorRetryPeriodSeconds =
       add(

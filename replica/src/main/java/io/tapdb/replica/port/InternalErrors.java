@@ -16,9 +16,12 @@ import java.util.function.Consumer;
  * them as they were.
  *
  * @param count counts these bugs
- * @param onFault called for damaged data, which stop the node
+ * @param onFault called if the store cannot be read although it is not damaged, which stops the
+ *     node
+ * @param damage answers failures that are no bugs, but caused by damaged files
  */
-public record InternalErrors(NodeLog log, LongAdder count, Consumer<Throwable> onFault) {
+public record InternalErrors(
+    NodeLog log, LongAdder count, Consumer<Throwable> onFault, DamageErrors damage) {
   private static final int LOG_INTERNAL_ERROR = 7310001;
 
   /** The trace of a stack overflow repeats itself for a thousand lines. */
@@ -30,7 +33,19 @@ public record InternalErrors(NodeLog log, LongAdder count, Consumer<Throwable> o
    * @param work the name of the command, or of the node's own work
    */
   public TapdbException errorFor(String work, Throwable failure) {
-    return failure instanceof TapdbException refused ? refused : report(work, failure);
+    TapdbException known =
+        failure instanceof TapdbException refused ? refused : damage.errorFor(failure);
+    return known != null ? known : report(work, failure);
+  }
+
+  /** The same for a request, whose answer may have to wait. */
+  public void answer(String command, Throwable failure, Consumer<TapdbException> client) {
+    TapdbException error = damage.errorFor(failure);
+    if (error == null) {
+      client.accept(errorFor(command, failure));
+    } else {
+      damage.whenRetryGoesElsewhere(() -> client.accept(error));
+    }
   }
 
   private TapdbException report(String work, Throwable bug) {

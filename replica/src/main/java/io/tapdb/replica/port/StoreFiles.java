@@ -4,8 +4,10 @@ package io.tapdb.replica.port;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
+import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.replica.level.DirectoryMark;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * Opens the stores of a node: at startup, and again after a rollback or an initial sync, when the
@@ -26,6 +28,23 @@ public interface StoreFiles {
 
   /** The files for documents that a rollback removes. */
   RollbackFiles rollbackFiles();
+
+  /** Begins or continues a copy that is to replace a stable store which cannot be opened. */
+  default StableStoreImport beginImport() throws IOException {
+    return stableStore().beginImport();
+  }
+
+  /**
+   * Keeps files that are about to be replaced, as far as there is room, instead of those kept
+   * before.
+   *
+   * @param parts the directories that are replaced
+   * @param first the files that matter most, as {@code part/name}
+   */
+  default void setAside(Set<String> parts, Set<String> first) throws IOException {}
+
+  /** Empties the local store, which is closed. */
+  default void discardLocalStore() throws IOException {}
 
   /** What the operator has asked about users when it started the node. */
   default UserRequests userRequests() {

@@ -4,6 +4,7 @@ package io.tapdb.replica.scrub;
 import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.LogFile;
+import io.tapdb.oplog.TwinFile;
 import io.tapdb.replica.data.MemberFiles;
 import java.io.IOException;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The oplog's disk, with a memory of what the {@link MemberFiles#NAMES small files} should hold. A
@@ -18,6 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 public final class WatchedDisk implements LogDisk {
+  private static final List<String> WATCHED =
+      MemberFiles.NAMES.stream().flatMap(name -> Stream.of(name, TwinFile.twinOf(name))).toList();
+
   private final LogDisk disk;
 
   /** Has no entry for a file that does not exist, is being changed, or could not be changed. */
@@ -42,7 +47,7 @@ public final class WatchedDisk implements LogDisk {
       return already;
     }
     WatchedDisk watched = new WatchedDisk(disk);
-    for (String name : MemberFiles.NAMES) {
+    for (String name : WATCHED) {
       byte[] bytes = disk.read(name);
       if (bytes != null) {
         watched.known.put(name, new Content(bytes));
@@ -51,13 +56,30 @@ public final class WatchedDisk implements LogDisk {
     return watched;
   }
 
-  /** What is wrong with a small file; empty also if it was changed meanwhile. */
+  /** What is wrong with a small file or its twin; empty also if it was changed meanwhile. */
   Optional<String> damageOf(String name) throws IOException {
+    Optional<String> own = damageOfOne(name);
+    return own.isPresent()
+        ? own
+        : damageOfOne(TwinFile.twinOf(name)).map(why -> "its twin: " + why);
+  }
+
+  private Optional<String> damageOfOne(String name) throws IOException {
     Content expected = known.get(name);
     if (expected == null) {
       return Optional.empty();
     }
     return difference(name, expected.bytes).filter(found -> expected.equals(known.get(name)));
+  }
+
+  /** Writes a small file and its twin again as they should be. */
+  synchronized void rewrite(String name) throws IOException {
+    for (String each : List.of(name, TwinFile.twinOf(name))) {
+      Content expected = known.get(each);
+      if (expected != null) {
+        replace(each, expected.bytes);
+      }
+    }
   }
 
   private Optional<String> difference(String name, byte[] expected) throws IOException {
@@ -82,16 +104,16 @@ public final class WatchedDisk implements LogDisk {
   }
 
   @Override
-  public void replace(String name, byte[] content) throws IOException {
+  public synchronized void replace(String name, byte[] content) throws IOException {
     known.remove(name);
     disk.replace(name, content);
-    if (MemberFiles.NAMES.contains(name)) {
+    if (WATCHED.contains(name)) {
       known.put(name, new Content(content.clone()));
     }
   }
 
   @Override
-  public void delete(String name) throws IOException {
+  public synchronized void delete(String name) throws IOException {
     known.remove(name);
     disk.delete(name);
   }

@@ -31,6 +31,9 @@ public final class CheckpointRequests {
    */
   private static final String LEVEL = "featureLevel:";
 
+  /** Sent like {@link #LEVEL}: the recipient cannot use the oplog alone. */
+  static final String ONLY_FILES = "onlyFiles";
+
   private static final String DATA_LEVEL = "featureLevel";
 
   public static final String OFFSET = "offset";
@@ -94,6 +97,13 @@ public final class CheckpointRequests {
       command.add(LEVEL + knows);
     }
     return command.close().put(AGAIN, again).build();
+  }
+
+  /** These formats, for a recipient that cannot use the oplog alone. */
+  static List<String> onlyFiles(List<String> formats) {
+    List<String> more = new ArrayList<>(formats);
+    more.add(ONLY_FILES);
+    return more;
   }
 
   /** Requests the checksum of a part of a file. */

@@ -72,7 +72,7 @@ public final class Checkpoints {
   public void restore() throws IOException {
     for (Checkpoint each : data.engine().leftoverCheckpoints()) {
       // those of backups have negative ids
-      if (each.id() >= 0 && data.oplog().has(each.at())) {
+      if (each.id() >= 0 && canContinue(each)) {
         register(each);
         report(
             LOG_OPENED,
@@ -82,6 +82,15 @@ public final class Checkpoints {
       } else {
         each.close();
       }
+    }
+  }
+
+  private boolean canContinue(Checkpoint left) throws IOException {
+    try {
+      return data.oplog().has(left.at());
+    } catch (OplogDamagedException damaged) {
+      data.damage().met(damaged, Damage.Notice.START);
+      return false;
     }
   }
 
@@ -123,7 +132,7 @@ public final class Checkpoints {
     // meanwhile
     try (OplogHold before = log.space().hold(data.engine().flushed())) {
       if (before.from().equals(OpTime.NULL)) {
-        return nothingYet(log);
+        return nothingYet(log, formats.contains(CheckpointRequests.ONLY_FILES));
       }
       long id = random.nextLong() & Long.MAX_VALUE;
       Checkpoint files = damage.checkpoint(Damage.Kind.STORE, id, formats);
@@ -158,8 +167,8 @@ public final class Checkpoints {
   }
 
   /** An oplog that begins with the first write is sufficient to rebuild everything. */
-  private DocWriter nothingYet(Oplog log) {
-    if (log.hasFullHistory() && !log.isEmpty()) {
+  private DocWriter nothingYet(Oplog log, boolean onlyFiles) {
+    if (!onlyFiles && log.hasFullHistory() && !log.isEmpty()) {
       return CheckpointRequests.nothing(log.last());
     }
     // flush what is committed by now, so that the next request finds it

@@ -2,6 +2,7 @@
 package io.tapdb.replica.sync;
 
 import io.tapdb.election.config.HostPort;
+import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
@@ -33,6 +34,11 @@ public interface DataPlane extends StreamAcceptor {
    * #enterTerm}: it then includes everything that was reported in an earlier term.
    */
   LogPositions oplogPositions();
+
+  /** What damage allows this member to do; it holds for the {@link #oplogPositions} read before. */
+  default Event.FitnessChanged fitness() {
+    return Event.FitnessChanged.FULL;
+  }
 
   /** Replicates from a suitable sync source; the oplog accepts no writes of users. */
   void follow(long term);

@@ -53,6 +53,11 @@ final class DataPlaneQueue {
     closed = true;
   }
 
+  /** Whether a step is in progress, or none may begin any more. */
+  boolean isBusy() {
+    return busy > 0 || closed;
+  }
+
   boolean isClosed() {
     return closed;
   }

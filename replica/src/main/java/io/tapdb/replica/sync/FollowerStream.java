@@ -3,6 +3,7 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
 import java.io.IOException;
@@ -95,6 +96,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
       OpTime first = oplog.first();
       source.home().execute(() -> lookedUp(has, first));
     } catch (IOException unreadable) {
+      source.log().data().damage().met(unreadable, Damage.Notice.READ);
       source.home().execute(() -> end("the oplog of the source cannot be read: " + unreadable));
     }
   }

@@ -7,7 +7,6 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.oplog.Oplog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -53,6 +52,10 @@ public final class InitialSync implements SyncRepair {
   private volatile boolean stopped;
   private StableStoreImport target;
   private CopyRun run;
+
+  /** Null unless the copy replaces damaged data. */
+  private HealingSurvey.Plan healing;
+
   private SourceOutage outage;
   private SourceOplogHold held;
   private long openMillis = OPEN_MILLIS;
@@ -104,7 +107,37 @@ public final class InitialSync implements SyncRepair {
 
   @Override
   public void begin(HostPort source, Consumer<Outcome> done) {
-    loop.execute(() -> start(source, done));
+    loop.execute(
+        () -> {
+          healing = null;
+          start(source, done);
+        });
+  }
+
+  @Override
+  public void heal(HealingSurvey.Plan plan, Consumer<Outcome> done) {
+    loop.execute(
+        () -> {
+          healing = plan;
+          start(plan.source().host(), outcome -> attemptEnded(outcome, done));
+        });
+  }
+
+  /** After a failed attempt the old data are used again, so nothing of it is continued. */
+  private void attemptEnded(Outcome outcome, Consumer<Outcome> done) {
+    if (outcome != Outcome.DONE) {
+      leave();
+      begunFrom = null;
+      reports.notNeeded();
+    }
+    done.accept(outcome);
+  }
+
+  /** Damaged data stay usable until a copy replaces them, also after a restart. */
+  private void markIncomplete(HostPort source, long checkpoint) {
+    if (healing == null) {
+      marker.copyBegins(source, checkpoint);
+    }
   }
 
   private void start(HostPort source, Consumer<Outcome> done) {
@@ -122,18 +155,20 @@ public final class InitialSync implements SyncRepair {
     }
     leave();
     long again = marker.checkpointOf(source);
-    marker.copyBegins(source, again);
+    markIncomplete(source, again);
     try {
       if (target == null) {
-        target = context.data().engine().stableStore().beginImport();
+        target = context.data().beginImport();
       }
     } catch (IOException refused) {
       failed("an initial sync cannot start: " + refused.getMessage(), done);
       return;
     }
+    List<String> formats =
+        healing == null ? target.formats() : CheckpointRequests.onlyFiles(target.formats());
     calls.ask(
         source,
-        CheckpointRequests.open(target.formats(), context.data().levels().supported(), again),
+        CheckpointRequests.open(formats, context.data().levels().supported(), again),
         openMillis,
         reply -> {
           openMillis = OPEN_MILLIS;
@@ -194,7 +229,7 @@ public final class InitialSync implements SyncRepair {
   private void followFromStart(OpTime last, Consumer<Outcome> done) {
     boolean empty =
         context.data().oplog().isEmpty() && context.data().engine().flushed().equals(OpTime.NULL);
-    if (!empty) {
+    if (!empty || healing != null) {
       failed("the source has nothing on disk that could replace the data here", done);
       return;
     }
@@ -214,12 +249,12 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void opened(HostPort source, CheckpointRequests.Opened opened, Consumer<Outcome> done) {
-    if (forgets(opened.at())) {
+    if (new CopyInstallation(context, marker, healing).forgets(opened.at())) {
       tell(source, CheckpointRequests.close(opened.id()));
       tryAnother("its data on disk are older than the oplog of this member", done);
       return;
     }
-    marker.copyBegins(source, opened.id());
+    markIncomplete(source, opened.id());
     try {
       run = new CopyRun(context, loop, source, opened, target, chunkBytes);
     } catch (IOException refused) {
@@ -363,51 +398,17 @@ public final class InitialSync implements SyncRepair {
     if (stopped) {
       return;
     }
-    CheckpointRequests.Opened opened = run.opened();
-    Oplog own = context.data().oplog();
-    // without a local oplog it is unknown what this member had before
-    boolean lost = own.isEmpty() || marker.entryToReach().isAfter(own.last());
-    marker.beforeInstall(run.source(), opened, lost ? until : OpTime.NULL);
-    context
-        .data()
-        .reopen(
-            context.interrupt(),
-            log -> {
-              beginAt(log, opened);
-              target.finish(opened.format(), opened.at());
-            },
-            () -> loop.execute(() -> inPlace(until, done)));
-  }
-
-  /**
-   * Whether the copy is older than the local oplog and its last entry is not in it. The oplog would
-   * have to restart at that entry, and this member could vote for a candidate that lacks entries it
-   * has acknowledged.
-   */
-  private boolean forgets(OpTime at) {
-    Oplog log = context.data().oplog();
-    try {
-      return !at.isAfter(log.last()) && !log.has(at);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
-  }
-
-  /**
-   * An oplog that contains the entry is kept: the entries after it, which this member has
-   * acknowledged, must not be forgotten.
-   */
-  private static void beginAt(Oplog log, CheckpointRequests.Opened opened) throws IOException {
-    if (!log.has(opened.at())) {
-      log.reset();
-      log.space().prepareSpare();
-      log.append(opened.at(), opened.entry());
-      log.commit();
-    }
+    new CopyInstallation(context, marker, healing)
+        .run(
+            run.source(),
+            run.opened(),
+            target,
+            until,
+            readable -> loop.execute(() -> inPlace(readable, done)));
   }
 
   private void inPlace(OpTime until, Consumer<Outcome> done) {
-    if (!context.data().isComplete()) {
+    if (!context.data().isComplete() && context.data().condition().lost().isEmpty()) {
       throw new IllegalStateException(
           "the data are incomplete although everything has been copied");
     }
@@ -439,8 +440,14 @@ public final class InitialSync implements SyncRepair {
    * Without the marker this member votes normally again, and does not start another initial sync.
    */
   private void forgetMarker() {
-    if (target == null) {
+    if (target != null) {
+      return;
+    }
+    OpTime owed = marker.entryToReach();
+    if (!owed.isAfter(context.data().oplog().durable())) {
       marker.clear();
+    } else if (!owed.isAfter(context.data().oplog().last())) {
+      context.data().waiters().await(owed, () -> loop.execute(this::forgetMarker));
     }
   }
 
@@ -460,6 +467,10 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void giveUp(String why, String advice, Consumer<Outcome> done) {
+    if (healing != null) {
+      done.accept(Outcome.TRY_ANOTHER);
+      return;
+    }
     context
         .ports()
         .onFault()

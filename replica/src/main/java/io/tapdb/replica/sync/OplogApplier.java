@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.data.Damage;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,7 +101,8 @@ final class OplogApplier implements OplogReader.Taker {
 
   @Override
   public void lost(IOException why) {
-    context.fault(why);
+    context.data().freezeOrStop(why, Damage.Notice.READ);
+    closed = true;
   }
 
   private boolean applyTaken() {

@@ -4,6 +4,7 @@ package io.tapdb.replica.sync;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogCursor;
+import io.tapdb.replica.data.Damage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +102,7 @@ final class OplogReader {
       List<RawEntry> entries = read(portion);
       home.execute(() -> found.accept(entries));
     } catch (IOException failed) {
+      log.data().damage().met(failed, Damage.Notice.READ);
       home.execute(
           () -> {
             reading = false;

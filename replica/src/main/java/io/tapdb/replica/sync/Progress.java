@@ -243,6 +243,11 @@ public final class Progress {
    */
   public void opened(LogPositions log, Position flushed) {
     synchronized (this) {
+      // it says nothing about what an oplog that was replaced by an older one receives next
+      boolean shrank = own.written().isAfter(log.written()) || own.equals(LogPositions.NONE);
+      if (shrank && committed.isAfter(log.written())) {
+        committed = Position.NONE;
+      }
       own = log;
       raiseTerm(log.written().opTime().term());
       committed = Position.later(committed, flushed);

@@ -23,6 +23,7 @@ final class ReadabilityTracker {
 
   private final PlaneContext context;
   private boolean tooStale;
+  private boolean aside;
   private OpTime readableFrom = OpTime.NULL;
 
   /** The entry that must be applied after an initial sync before this member may vote normally. */
@@ -42,7 +43,9 @@ final class ReadabilityTracker {
   /** Reports the state of the data when replication begins. */
   void reportState() {
     MemberState state =
-        tooStale ? MemberState.RECOVERING : isReadable() ? MemberState.SECONDARY : meanwhile;
+        tooStale || aside
+            ? MemberState.RECOVERING
+            : isReadable() ? MemberState.SECONDARY : meanwhile;
     if (state == MemberState.SECONDARY) {
       context.metrics().becameSecondary.increment();
     }
@@ -62,6 +65,11 @@ final class ReadabilityTracker {
     appliedBefore = context.metrics().entriesApplied.sum();
     applied = context.oplog().applied();
     movedNanos = context.nowNanos();
+  }
+
+  /** Sets whether this member leaves reads to others, because it is damaged. */
+  void standAside(boolean isDamaged) {
+    aside = isDamaged;
   }
 
   /** Whether the member is still catching up after an initial sync. */

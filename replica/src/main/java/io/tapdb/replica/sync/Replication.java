@@ -70,6 +70,11 @@ public final class Replication implements DataPlane {
     setup.progress().onAppended(plane::appended);
     plane.moved.moved();
     plane.tickLater();
+    setup
+        .data()
+        .damage()
+        .listen(
+            found -> plane.context.replicationExecutor().execute(plane.following.healing()::look));
     return plane;
   }
 
@@ -147,6 +152,7 @@ public final class Replication implements DataPlane {
     source.tick(sign, OplogServer.SILENT_SIGNS * context.silenceMillis() * NANOS_PER_MILLI);
     following.fetching().tick(sign);
     leading.tick();
+    following.healing().look();
     following.work();
   }
 
@@ -180,6 +186,11 @@ public final class Replication implements DataPlane {
   @Override
   public LogPositions oplogPositions() {
     return context.progress().own();
+  }
+
+  @Override
+  public Event.FitnessChanged fitness() {
+    return following.healing().fitness();
   }
 
   @Override

@@ -5,10 +5,13 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.core.Event;
 import io.tapdb.election.message.MemberState;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.Divergence;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.port.NodeLog;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -33,10 +36,12 @@ public final class Rollback implements SyncRepair {
   private volatile RollbackCounts counts = RollbackCounts.NONE;
   private volatile OpTime readableFrom = OpTime.NULL;
   private volatile boolean stopped;
+  private volatile Consumer<Outcome> waiting;
 
   public Rollback(SyncRepairContext context) {
     this.context = context;
-    this.loop = context.ports().threads().serial("rollback");
+    Executor serial = context.ports().threads().serial("rollback");
+    this.loop = task -> serial.execute(() -> guarded(task));
     this.calls = new PeerCalls(context.ports().peers(), loop);
   }
 
@@ -52,9 +57,26 @@ public final class Rollback implements SyncRepair {
 
   @Override
   public void begin(HostPort source, Consumer<Outcome> done) {
+    if (context.data().condition().isStuck()) {
+      done.accept(Outcome.TRY_ANOTHER);
+      return;
+    }
+    waiting = done;
     OpTime last = context.data().oplog().last();
     // from here on the oplog is read from disk
     context.data().waiters().await(last, () -> loop.execute(() -> search(source, last, done)));
+  }
+
+  /** A rollback that meets damage ends before it has changed anything; healing replaces it. */
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (DamagedDataException | UncheckedIOException failure) {
+      context.data().freezeOrStop(failure, Damage.Notice.READ);
+      if (context.data().condition().isFrozen()) {
+        waiting.accept(Outcome.TRY_ANOTHER);
+      }
+    }
   }
 
   private void search(HostPort source, OpTime last, Consumer<Outcome> done) {
@@ -175,7 +197,9 @@ public final class Rollback implements SyncRepair {
     if (stopped) {
       return;
     }
-    if (!undoing.run(() -> loop.execute(() -> undone(undoing, found)))) {
+    if (context.data().condition().isFrozen()) {
+      found.done().accept(Outcome.TRY_ANOTHER);
+    } else if (!undoing.run(() -> loop.execute(() -> undone(undoing, found)))) {
       context
           .ports()
           .workers()

@@ -5,17 +5,20 @@ import io.tapdb.election.config.Member;
 import io.tapdb.election.core.Event;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
+import java.util.function.Consumer;
 
 /**
  * The replicating side of the data plane: fetches and applies entries, and starts a rollback or an
  * initial sync if the oplog cannot continue. Confined to one executor.
  */
-final class SecondarySide implements OplogFetcher.Owner {
+final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
   private final PlaneContext context;
   private final DataPlaneQueue orders;
   private final OplogFetcher fetching;
   private final CatchUp catchUp;
   private final ReadabilityTracker recovering;
+  private final Healing healing;
+  private boolean replicates;
   private OplogServer source;
   private OplogApplier applier;
 
@@ -25,6 +28,7 @@ final class SecondarySide implements OplogFetcher.Owner {
     this.fetching = new OplogFetcher(context, this);
     this.catchUp = new CatchUp(context, fetching);
     this.recovering = new ReadabilityTracker(context);
+    this.healing = new Healing(context, this);
   }
 
   /** Sets the side that serves other members. */
@@ -34,6 +38,10 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   OplogFetcher fetching() {
     return fetching;
+  }
+
+  Healing healing() {
+    return healing;
   }
 
   CatchUp catchUp() {
@@ -58,6 +66,7 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   /** Stops fetching, and runs the task when everything has been applied. */
   void drain(Runnable drained) {
+    replicates = false;
     catchUp.stop();
     fetching.stop();
     applier().whenDrained(drained);
@@ -65,6 +74,7 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   /** Stops fetching and applying, and runs the task when work in progress has ended. */
   void stop(Runnable stopped) {
+    replicates = false;
     catchUp.stop();
     fetching.stop();
     closeApplier(stopped);
@@ -89,6 +99,12 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   /** Replicates from any suitable member. */
   void replicate() {
+    replicates = true;
+    if (!context.data().condition().lost().isEmpty()) {
+      // healing chooses the source
+      context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
+      return;
+    }
     if (context.setup().mustCopy().getAsBoolean()) {
       // there are no data that entries could be applied to
       context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
@@ -105,14 +121,47 @@ final class SecondarySide implements OplogFetcher.Owner {
    * the member state meanwhile.
    */
   private void repair(SyncRepair recourse, Member to) {
+    reopen(done -> recourse.begin(to.host(), done), outcome -> repaired(recourse, outcome, to));
+  }
+
+  private void reopen(
+      Consumer<Consumer<SyncRepair.Outcome>> begin, Consumer<SyncRepair.Outcome> ended) {
     orders.begin();
     source.close("this member is reopening its data");
     closeApplier(
         () ->
-            recourse.begin(
-                to.host(),
-                outcome ->
-                    context.replicationExecutor().execute(() -> repaired(recourse, outcome, to))));
+            begin.accept(
+                outcome -> context.replicationExecutor().execute(() -> ended.accept(outcome))));
+  }
+
+  @Override
+  public boolean isBusy() {
+    return orders.isBusy();
+  }
+
+  @Override
+  public void standAside(boolean aside) {
+    recovering.standAside(aside);
+    if (!context.setup().mustCopy().getAsBoolean() && !orders.isBusy()) {
+      recovering.reportState();
+    }
+  }
+
+  @Override
+  public void copy(HealingSurvey.Plan plan) {
+    if (!replicates) {
+      return;
+    }
+    catchUp.stop();
+    fetching.stop();
+    context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
+    SyncRepair sync = context.setup().initialSync();
+    reopen(
+        done -> sync.heal(plan, done),
+        outcome -> {
+          healing.ended(plan, outcome == SyncRepair.Outcome.DONE);
+          repaired(sync, outcome, plan.source());
+        });
   }
 
   private void repaired(SyncRepair recourse, SyncRepair.Outcome outcome, Member to) {
@@ -138,6 +187,7 @@ final class SecondarySide implements OplogFetcher.Owner {
 
   @Override
   public void mustRollBack(Member from) {
+    context.data().condition().keptBy(context.oplog().last());
     repair(context.setup().rollback(), from);
   }
 

@@ -23,7 +23,8 @@ import java.util.function.Consumer;
  * reopened, only entries that are due are applied again.
  *
  * @param loop the executor that reads entries
- * @param done runs there when readers see the last entry; never, if the node is closed first
+ * @param done runs there when readers see the last entry or the data are frozen; never, if the node
+ *     is closed first
  */
 record UnappliedEntries(NodeData data, Executor loop, Consumer<Throwable> onFault, Runnable done) {
   private static final int MAX_ENTRIES = 2000;
@@ -31,7 +32,7 @@ record UnappliedEntries(NodeData data, Executor loop, Consumer<Throwable> onFaul
 
   /** Applies the next entries, if there are any. */
   void apply() {
-    data.use(
+    data.useOrThrow(
         () -> {
           List<ParsedLogEntry> next = read();
           if (next.isEmpty()) {
@@ -69,7 +70,9 @@ record UnappliedEntries(NodeData data, Executor loop, Consumer<Throwable> onFaul
       boolean closing =
           failure instanceof TapdbException known
               && known.code() == ErrorCode.INTERRUPTED_AT_SHUTDOWN;
-      if (!closing) {
+      if (data.condition().isFrozen()) {
+        loop.execute(done);
+      } else if (!closing) {
         onFault.accept(failure);
       }
     }

@@ -27,7 +27,8 @@ final class StepFixture {
   Pending pending;
 
   Steps steps(Step... steps) {
-    return new Steps(List.of(steps), new InternalErrors(process, bugs, faults::add));
+    return new Steps(
+        List.of(steps), new InternalErrors(process, bugs, faults::add, failure -> null));
   }
 
   /** A request for a command of that specification. */

@@ -42,10 +42,11 @@ class DamageRecordTest {
   @Test
   void theFindingNamesTheFileUntilItIsForgotten() {
     found(Damage.Kind.STORE, "1.sst");
-    Finding finding = DamageFinding.of("a:1", record.all()).orElseThrow();
+    Finding finding =
+        DamageFinding.of("a:1", record.all(), Condition.Healing.COPYING).orElseThrow();
     assertThat(finding.problem()).isEqualTo("filesDamaged");
     assertThat(finding.text()).contains("1.sst", "a wrong checksum");
     record.forget(damage -> damage.kind() == Damage.Kind.STORE);
-    assertThat(DamageFinding.of("a:1", record.all())).isEmpty();
+    assertThat(DamageFinding.of("a:1", record.all(), Condition.Healing.COPYING)).isEmpty();
   }
 }

@@ -39,6 +39,7 @@ class MemberFilesTest extends MemberFilesContract {
   @Test
   void aDamagedFileIsNamedAndNeverTakenForMissing() throws IOException {
     new MemberFiles(disk).store(new VoteRecord(9, 2));
+    disk.delete("VOTE.2");
     int length = disk.read("VOTE").length;
     for (int position = 0; position < length; position++) {
       byte before = disk.read("VOTE")[position];
@@ -48,6 +49,30 @@ class MemberFilesTest extends MemberFilesContract {
           .hasMessageContaining("VOTE");
       disk.damageSmallFile("VOTE", position, before);
     }
+  }
+
+  @Test
+  void aVoteSurvivesTheLossOfEitherFileAgainAndAgain() throws IOException {
+    MemberFiles files = new MemberFiles(disk);
+    files.store(new VoteRecord(9, 2));
+    disk.damageSmallFile("VOTE", 9, (byte) 77);
+    assertThat(files.mend()).containsExactly("VOTE");
+    disk.delete("VOTE.2");
+    assertThat(files.mend()).isEmpty();
+    disk.delete("VOTE");
+    assertThat(files.vote()).isEqualTo(new VoteRecord(9, 2));
+  }
+
+  @Test
+  void aVoteThatReachedOneFileOnlyIsInBothBeforeItIsUsed() throws IOException {
+    new MemberFiles(disk).store(new VoteRecord(8, 1));
+    disk.failAfter(1);
+    assertThatThrownBy(() -> new MemberFiles(disk).store(new VoteRecord(9, 2)))
+        .isInstanceOf(IOException.class);
+    disk.crashLosingAll();
+    new MemberFiles(disk).mend();
+    disk.delete("VOTE");
+    assertThat(new MemberFiles(disk).vote()).isEqualTo(new VoteRecord(9, 2));
   }
 
   @Test

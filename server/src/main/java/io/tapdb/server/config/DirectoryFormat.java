@@ -56,6 +56,7 @@ final class DirectoryFormat implements DirectoryMark {
       first.set(0, 0);
       return first;
     }
+    new FormatTwin(new FileDisk(directory)).mend();
     Map<String, String> found = read(file);
     String format = found.get(FORMAT_KEY);
     int level = level(format);
@@ -193,6 +194,7 @@ final class DirectoryFormat implements DirectoryMark {
 
   private void keepRoom() throws IOException {
     try {
+      new FormatTwin(disk).update();
       disk.ensureReserve();
     } catch (DiskFullException full) {
       // the next start or format change tries again

@@ -43,6 +43,11 @@ final class MetricDefinitions {
         MetricDefinition.gauge(
             "tapdb.damaged.files", "damage.count", "files that this node knows to be damaged"));
     into.add(
+        MetricDefinition.counter(
+            "tapdb.healings",
+            "damage.healings",
+            "times that damaged data were replaced by a copy"));
+    into.add(
         MetricDefinition.gauge(
             "tapdb.scrub.age.seconds",
             "scrub.ageSeconds",

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
+import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.io.ChronicleStableStore;
 import io.tapdb.engine.store.io.RocksSpillStore;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The stores of a node in its data directory, or in memory for the memory engine. */
@@ -58,6 +61,21 @@ public final class DirectoryStores implements StoreFiles {
   @Override
   public StableStore localStore() throws IOException {
     return store("local", path -> RocksStableStore.openLogged(path, LOCAL_CACHE_BYTES));
+  }
+
+  @Override
+  public StableStoreImport beginImport() throws IOException {
+    return RocksStableStore.importInto(directory.part("base"));
+  }
+
+  @Override
+  public void setAside(Set<String> parts, Set<String> first) throws IOException {
+    DamagedFiles.of(directory.path()).keep(parts, first);
+  }
+
+  @Override
+  public void discardLocalStore() throws IOException {
+    FileTrees.delete(directory.part("local"));
   }
 
   @Override
@@ -108,8 +126,8 @@ public final class DirectoryStores implements StoreFiles {
 
   private static String advice(Path path) {
     return isOurs(path)
-        ? "if it is damaged, restore a backup; a member of a set copies the data from another one if its"
-            + " data directory is emptied"
+        ? "if it is damaged, restore a backup; a member of a set copies the data from another one if it"
+            + " is started with --replSet"
         : "the user "
             + System.getProperty("user.name")
             + " may not read and write all of it: give the data directory and everything in it to the"

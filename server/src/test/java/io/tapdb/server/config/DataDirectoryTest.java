@@ -54,6 +54,16 @@ class DataDirectoryTest {
   }
 
   @Test
+  void aFormatWithAFlippedBitOrCutIsMended() throws IOException {
+    DataDirectory.open(directory, "rocksdb").close();
+    for (String damaged : new String[] {"format: 3\nengine: rocksdb\n", "format: 1\neng", ""}) {
+      Files.writeString(directory.resolve("FORMAT"), damaged);
+      DataDirectory.open(directory, "rocksdb").close();
+      assertThat(directory.resolve("FORMAT")).hasContent("format: 1\nengine: rocksdb\n");
+    }
+  }
+
+  @Test
   void aDirectoryOfAHigherLevelSaysWhichVersionItTakes() throws IOException {
     try (DataDirectory first = DataDirectory.open(directory, "rocksdb")) {
       assertThat(first.mark().level()).isZero();

@@ -111,6 +111,7 @@ class ParametersTest {
       | {replication: {verbosity: 1, heartbeats: {verbosity: 2}}} | {foo: 1}
       logLevel | ALWAYS | 0 | 1 | 6
       maxAcceptableLogicalClockDriftSecs | START | 31536000 | 60 | 0
+      maxHealingsPerDay | ALWAYS | 3 | 0 | -1
       maxNumSyncSourceChangesPerHour | ALWAYS | 3 | 0 | -1
       maxSyncSourceLagSecs | ALWAYS | 30 | 5 | 0
       transactionLifetimeLimitSeconds | ALWAYS | 60 | 30 | 0

@@ -169,6 +169,7 @@ class DamagedDirectoryTest {
       case 3 -> delete(copy, List.of("FORMAT", "base/CURRENT").get(random.nextInt(2)));
       default -> {
         Files.write(copy.resolve("oplog/VOTE"), new byte[random.nextInt(1, 40)]);
+        Files.deleteIfExists(copy.resolve("oplog/VOTE.2"));
         yield "oplog/VOTE";
       }
     };

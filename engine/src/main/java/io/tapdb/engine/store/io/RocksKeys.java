@@ -62,7 +62,21 @@ final class RocksKeys {
   static IOException toIoException(RocksDBException failure) {
     return isNoSpace(failure) || DiskFullException.isReportedBy(failure.getMessage())
         ? new DiskFullException(failure.getMessage())
-        : new IOException(failure.getMessage(), failure);
+        : failed(failure);
+  }
+
+  private static IOException failed(RocksDBException failure) {
+    return new IOException(
+        failure.getMessage(), isDamage(failure) ? new StoreDamagedException(failure) : failure);
+  }
+
+  /** Whether a file is not what was written, is missing, or lies on a part of a disk that fails. */
+  static boolean isDamage(RocksDBException failure) {
+    Status status = failure.getStatus();
+    String message = String.valueOf(failure.getMessage());
+    return (status != null && status.getCode() == Status.Code.Corruption)
+        || message.contains("No such file")
+        || (message.contains("Input/output error") && message.contains("read"));
   }
 
   /**
@@ -71,9 +85,7 @@ final class RocksKeys {
    * reopened, so only the former counts as a full disk.
    */
   static IOException toMetadataIoException(RocksDBException failure) {
-    return isNoSpace(failure)
-        ? toIoException(failure)
-        : new IOException(failure.getMessage(), failure);
+    return isNoSpace(failure) ? toIoException(failure) : failed(failure);
   }
 
   private static boolean isNoSpace(RocksDBException failure) {

@@ -3,6 +3,7 @@ package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.Compaction;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
@@ -152,6 +153,7 @@ public final class RocksStableStore implements StableStore {
     try {
       new StoreDirectories(directory).tidy();
       StoreDirectories.create(directory);
+      requireCurrent(directory);
       deleteLeftovers(directory);
       boolean links = mayLink && HardLinks.areSupportedIn(directory, FILE_PREFIX);
       RocksDB db = settings.open(directory);
@@ -166,6 +168,20 @@ public final class RocksStableStore implements StableStore {
       settings.close();
       throw RocksKeys.toIoException(failure);
     }
+  }
+
+  /** Without this file RocksDB would begin an empty store, and delete the tables. */
+  private static void requireCurrent(Path directory) throws IOException {
+    if (Files.notExists(directory.resolve("CURRENT"))
+        && StoreDirectories.list(directory).stream()
+            .anyMatch(file -> file.toString().endsWith(".sst"))) {
+      throw new DamagedFileException("CURRENT", "it is missing");
+    }
+  }
+
+  /** Begins or continues a copy that is to replace a store which cannot be opened. */
+  public static StableStoreImport importInto(Path directory) throws IOException {
+    return new RocksImport(directory);
   }
 
   /** Files that were written but not ingested before a crash. */

@@ -9,7 +9,7 @@ import org.rocksdb.RocksDBException;
 
 /**
  * The stable store cannot be read because of a broken disk or file, or too many open files, which
- * no request can repair. It stops the node.
+ * no request can repair.
  */
 final class StoreDamagedException extends DamagedDataException {
   private static final long serialVersionUID = 1L;
@@ -23,6 +23,11 @@ final class StoreDamagedException extends DamagedDataException {
   public String file() {
     Matcher named = TABLE_FILE.matcher(String.valueOf(getCause().getMessage()));
     return named.find() ? named.group() : "";
+  }
+
+  @Override
+  public boolean isOfContent() {
+    return RocksKeys.isDamage((RocksDBException) getCause());
   }
 
   private static String advice(RocksDBException cause) {

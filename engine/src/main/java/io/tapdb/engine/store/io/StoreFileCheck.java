@@ -152,7 +152,12 @@ public final class StoreFileCheck {
    */
   private static void verifySequenceField(Path file, String name) throws IOException {
     byte[] tail = new byte[TAIL_BYTES];
-    StoreDirectories.read(file, Math.max(0, Files.size(file) - TAIL_BYTES), ByteBuffer.wrap(tail));
+    try {
+      StoreDirectories.read(
+          file, Math.max(0, Files.size(file) - TAIL_BYTES), ByteBuffer.wrap(tail));
+    } catch (NoSuchFileException missing) {
+      throw new DamagedFileException(name, "it is missing");
+    }
     int at = new String(tail, StandardCharsets.ISO_8859_1).lastIndexOf(SEQUENCE_FIELD);
     if (at >= 0 && ByteBuffer.wrap(tail).getLong(at + SEQUENCE_FIELD.length()) != 0) {
       throw new DamagedFileException(name, "its sequence number is not zero");

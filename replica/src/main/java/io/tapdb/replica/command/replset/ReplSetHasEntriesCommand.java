@@ -13,6 +13,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.sync.OplogQuery;
+import io.tapdb.replica.sync.Soundness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -48,7 +49,8 @@ public final class ReplSetHasEntriesCommand extends Command {
           ErrorCode.BAD_VALUE, "at most " + OplogQuery.MAX + " entries can be asked for at once");
     }
     try {
-      invocation.reply(OplogQuery.answer(data.oplog(), asked, member.rollbackId()));
+      invocation.reply(
+          Soundness.of(data).addTo(OplogQuery.answer(data.oplog(), asked, member.rollbackId())));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

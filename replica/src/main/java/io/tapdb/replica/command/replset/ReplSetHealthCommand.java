@@ -117,7 +117,7 @@ public final class ReplSetHealthCommand extends SetCommand {
             node.clock().nanos() / NANOS_PER_MILLI);
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
     String self = view.self().map(member -> member.host().toString()).orElse("");
-    DamageFinding.of(self, node.data().damage().all()).ifPresent(findings::add);
+    DamageFinding.of(self, node.data().damage().all(), node.healing()).ifPresent(findings::add);
     findings.addAll(ofLinks);
     findings.addAll(compared.problems());
     if (view.state().isReadable()) {

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.data;
+
+import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.NodeSettings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What gives way to a copy that has arrived, besides the stable store.
+ *
+ * @param log whether the oplog is given up, whatever it holds
+ * @param promised the newest entry that this member may have acknowledged, and no longer has then
+ */
+public record Replacement(boolean log, OpTime promised) {
+  /** Sets the damaged files aside and makes the change, while the data are closed. */
+  void make(
+      NodePorts ports,
+      NodeSettings settings,
+      DamageRecord damage,
+      Oplog old,
+      NodeData.Change change)
+      throws IOException {
+    List<Damage> mended = damage.all().stream().filter(this::mends).toList();
+    Set<String> parts = new TreeSet<>(log ? Set.of("oplog") : Set.of());
+    Set<String> files = new TreeSet<>();
+    for (Damage each : mended) {
+      parts.add(directory(each.kind()));
+      files.add(directory(each.kind()) + "/" + each.file());
+    }
+    if (!parts.isEmpty()) {
+      ports.stores().setAside(parts, files);
+    }
+    if (parts.contains(directory(Damage.Kind.LOCAL_STORE))) {
+      ports.stores().discardLocalStore();
+    }
+    if (log) {
+      old.close();
+      Oplog.discard(ports.oplogDisk());
+      try (Oplog fresh = Oplog.open(ports.oplogDisk(), settings.oplog(), OpTime.NULL)) {
+        change.make(fresh);
+      }
+    } else {
+      change.make(old);
+    }
+    damage.forget(mended::contains);
+  }
+
+  private boolean mends(Damage damage) {
+    return damage.kind() == Damage.Kind.OPLOG ? log : damage.kind() != Damage.Kind.MEMBER_FILE;
+  }
+
+  private static String directory(Damage.Kind kind) {
+    return switch (kind) {
+      case STORE -> "base";
+      case LOCAL_STORE -> "local";
+      case OPLOG, MEMBER_FILE -> "oplog";
+    };
+  }
+}

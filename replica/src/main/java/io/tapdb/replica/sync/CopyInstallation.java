@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.sync;
+
+import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.Replacement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Puts the copy of an initial sync in place, so that no acknowledged entry is forgotten: either the
+ * oplog is kept, or the copy is newer, or the member votes for nobody who is behind what it gave
+ * up.
+ *
+ * @param healing null unless the copy replaces damaged data
+ */
+record CopyInstallation(
+    SyncRepairContext context, InitialSyncMarker marker, HealingSurvey.Plan healing) {
+  private boolean givesUpLog() {
+    return healing != null && healing.newLog();
+  }
+
+  /**
+   * Whether the copy is older than the local oplog and its last entry is not in it. The oplog would
+   * have to restart at that entry, and this member could vote for a candidate that lacks entries it
+   * has acknowledged.
+   */
+  boolean forgets(OpTime at) {
+    Oplog log = context.data().oplog();
+    try {
+      return !givesUpLog() && !at.isAfter(log.last()) && !log.has(at);
+    } catch (IOException unreadable) {
+      if (context.data().damage().met(unreadable, Damage.Notice.READ)) {
+        return true;
+      }
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /**
+   * Replaces the data.
+   *
+   * @param end the end of the source's oplog
+   * @param done receives the entry that must be applied before the data may be read
+   */
+  void run(
+      HostPort source,
+      CheckpointRequests.Opened opened,
+      StableStoreImport copy,
+      OpTime end,
+      Consumer<OpTime> done) {
+    OpTime owed = owed(end);
+    marker.beforeInstall(source, opened, owed);
+    context
+        .data()
+        .install(
+            context.interrupt(),
+            new Replacement(givesUpLog(), owed),
+            log -> {
+              beginAt(log, opened);
+              copy.finish(opened.format(), opened.at());
+            },
+            () -> done.accept(Collections.max(List.of(end, owed))));
+  }
+
+  /** The entry to reach before the oplog shows all that was acknowledged, or none. */
+  private OpTime owed(OpTime end) {
+    Oplog own = context.data().oplog();
+    OpTime before = marker.entryToReach();
+    if (givesUpLog()) {
+      OpTime promised = context.data().condition().promised();
+      return Collections.max(List.of(end, before, promised, own.last(), healing.promised()));
+    }
+    // without a local oplog it is unknown what this member had before
+    return own.isEmpty() || before.isAfter(own.last())
+        ? Collections.max(List.of(end, before))
+        : OpTime.NULL;
+  }
+
+  /**
+   * An oplog that contains the entry is kept: the entries after it, which this member has
+   * acknowledged, must not be forgotten.
+   */
+  private static void beginAt(Oplog log, CheckpointRequests.Opened opened) throws IOException {
+    if (!log.has(opened.at())) {
+      log.reset();
+      log.space().prepareSpare();
+      log.append(opened.at(), opened.entry());
+      log.commit();
+    }
+  }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.sync;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.NodeData;
+
+/**
+ * What a member adds about damage when it answers an {@link OplogQuery}. A sound member adds
+ * nothing, like those of earlier releases.
+ *
+ * @param isStuck whether its data change no more
+ * @param owes whether its oplog may lack entries that it has acknowledged
+ */
+public record Soundness(boolean storeDamaged, boolean logDamaged, boolean isStuck, boolean owes) {
+  public static Soundness of(NodeData data) {
+    Oplog log = data.oplog();
+    return new Soundness(
+        data.damage().has(Damage.Kind.STORE),
+        data.damage().has(Damage.Kind.OPLOG),
+        data.condition().isStuck(),
+        log.isEmpty() || data.condition().promised().isAfter(log.last()));
+  }
+
+  static Soundness read(Doc reply) {
+    return new Soundness(
+        reply.get("storeDamaged").sameBytes(Value.TRUE),
+        reply.get("logDamaged").sameBytes(Value.TRUE),
+        reply.get("stuck").sameBytes(Value.TRUE),
+        reply.get("owes").sameBytes(Value.TRUE));
+  }
+
+  public DocWriter addTo(DocWriter reply) {
+    flag(reply, "storeDamaged", storeDamaged);
+    flag(reply, "logDamaged", logDamaged);
+    flag(reply, "stuck", isStuck);
+    flag(reply, "owes", owes);
+    return reply;
+  }
+
+  private static void flag(DocWriter reply, String name, boolean isSet) {
+    if (isSet) {
+      reply.put(name, true);
+    }
+  }
+}
