@@ -66,6 +66,11 @@ public final class Main implements Callable<Integer> {
   private boolean compare;
 
   @Option(
+      names = "--damage",
+      description = "damages the stores, oplogs, votes and copies of a set, which has to heal")
+  private boolean damage;
+
+  @Option(
       names = "--forming",
       description =
           "simulates nodes that form and grow their set from a list, and lose their disks")
@@ -99,6 +104,12 @@ public final class Main implements Callable<Integer> {
       String other = series ? "--series" : "--compare";
       String option = auth ? "--auth" : links ? "--links" : backups ? "--backups" : other;
       System.err.println("tapdb sim: " + option + " needs a set: add --members N");
+      return 2;
+    }
+    if (damage
+        && (members == ALONE || members == 1 || links || backups || series || compare || forming)) {
+      System.err.println(
+          "tapdb sim: --damage needs --members N with N other than 1, and goes only with --auth");
       return 2;
     }
     if (forming && (members == ALONE || hasFeature || table || steps > 0)) {
@@ -152,6 +163,9 @@ public final class Main implements Callable<Integer> {
     }
     if (compare) {
       settings = settings.with(SetSimulation.Feature.COMPARE);
+    }
+    if (damage) {
+      settings = settings.with(SetSimulation.Feature.DAMAGE);
     }
     if (log) {
       settings = settings.withListener(Main::show);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.invariant;
 
+import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.time.ProcessRun;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The commit point of a process never goes back. */
+/** The commit point of a process never goes back, unless an older copy replaces its oplog. */
 public final class CommitPointOnlyRises implements Invariant {
   private record Known(ProcessRun run, OpTime committed) {}
 
@@ -22,11 +23,16 @@ public final class CommitPointOnlyRises implements Invariant {
       if (before.committed().equals(now)) {
         return List.of();
       }
-      if (before.committed().isAfter(now)) {
+      boolean hasOlderLog = before.committed().isAfter(member.log().last());
+      if (before.committed().isAfter(now) && !(hasOlderLog && isCopying(member))) {
         return List.of(member + " knew " + before.committed() + " to be committed, now " + now);
       }
     }
     known.put(member.place(), new Known(member.listener(), now));
     return List.of();
+  }
+
+  private static boolean isCopying(SimMember member) {
+    return member.view().state() == MemberState.STARTUP2;
   }
 }

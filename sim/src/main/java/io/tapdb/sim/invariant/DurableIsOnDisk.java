@@ -21,12 +21,13 @@ public final class DurableIsOnDisk implements Invariant {
   @Override
   public List<String> after(SimMember member) throws IOException {
     int run = member.listener().number();
-    if (Integer.valueOf(run).equals(runs.put(member.place(), run))) {
+    if (Integer.valueOf(run).equals(runs.put(member.place(), run))
+        || !member.node().data().damage().all().isEmpty()) {
       return List.of();
     }
     OpTime durable = member.log().durable();
     MemoryDisk disk = member.diskAfterPowerLoss();
-    try (Oplog left = Oplog.open(disk, member.log().space().settings(), OpTime.NULL)) {
+    try (Oplog left = Oplog.open(disk, member.log().space().settings(), member.flushed())) {
       return durable.isAfter(left.last())
           ? List.of(member + " regards " + durable + " as durable, and its disk has " + left.last())
           : List.of();

@@ -6,6 +6,8 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogCursor;
+import io.tapdb.oplog.OplogDamagedException;
+import io.tapdb.replica.sync.Soundness;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.io.IOException;
@@ -104,7 +106,7 @@ public final class LogMatching implements Invariant {
     Copy copy = copy(member.place());
     Oplog log = member.log();
     OpTime durable = log.durable();
-    if (copy.log == log && copy.last().equals(durable)) {
+    if (member.hasLostLog() || (copy.log == log && copy.last().equals(durable))) {
       return List.of();
     }
     List<String> problems = new ArrayList<>();
@@ -121,7 +123,8 @@ public final class LogMatching implements Invariant {
     copy.entries.clear();
     copy.log = member.log();
     read(member, copy, problems);
-    if (member.view().state() == MemberState.STARTUP2) {
+    if (member.view().state() == MemberState.STARTUP2
+        || Soundness.of(member.node().data()).owes()) {
       return; // a restarted initial sync
     }
     for (OpTime entry : before) {
@@ -155,8 +158,20 @@ public final class LogMatching implements Invariant {
   }
 
   private void read(SimMember member, Copy copy, List<String> problems) throws IOException {
+    try {
+      read(member, copy.last(), copy, problems);
+    } catch (OplogDamagedException damaged) {
+      // as if the log began after the damage, which a start has passed over
+      copy.entries.clear();
+      copy.entries.add(member.flushed());
+      read(member, member.flushed(), copy, problems);
+    }
+  }
+
+  private void read(SimMember member, OpTime after, Copy copy, List<String> problems)
+      throws IOException {
     OpTime durable = member.log().durable();
-    OplogCursor cursor = member.log().after(copy.last());
+    OplogCursor cursor = member.log().after(after);
     while (!copy.last().equals(durable) && cursor.next()) {
       OpTime at = cursor.opTime();
       OpTime before = copy.last();

@@ -2,19 +2,26 @@
 package io.tapdb.sim.member;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
+import io.tapdb.engine.store.RecordCache;
+import io.tapdb.engine.store.SpillStore;
+import io.tapdb.engine.store.StableStore;
+import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.level.DirectoryMark;
-import io.tapdb.replica.port.HeapStores;
+import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.StoreFiles;
 import io.tapdb.replica.port.UserRequests;
 import io.tapdb.replica.sync.HeapRollbackFiles;
+import java.io.IOException;
 import java.util.List;
 
 /** The data directory of a host; it outlives the processes that open it. */
 final class HostDisks {
   final MemoryDisk log = new MemoryDisk();
   final HeapStableStore base = new HeapStableStore();
+  final RottingStore rotting = new RottingStore(base);
   private final HeapStableStore localBase = new HeapStableStore();
   private final HeapRollbackFiles rollbackFiles = new HeapRollbackFiles();
   private int level;
@@ -22,8 +29,57 @@ final class HostDisks {
 
   /** The stores, opened by a process that supports feature levels up to this one. */
   StoreFiles stores(int knownLevel, UserRequests userRequests) {
-    return new HeapStores(
-        base, localBase, rollbackFiles, new Mark(knownLevel), HeapCache::new, userRequests);
+    return new Stores(new Mark(knownLevel), userRequests);
+  }
+
+  private final class Stores implements StoreFiles {
+    private final DirectoryMark mark;
+    private final UserRequests userRequests;
+
+    Stores(DirectoryMark mark, UserRequests userRequests) {
+      this.mark = mark;
+      this.userRequests = userRequests;
+    }
+
+    @Override
+    public StableStore stableStore() throws IOException {
+      return rotting.open();
+    }
+
+    @Override
+    public StableStoreImport beginImport() {
+      return rotting.beginImport();
+    }
+
+    @Override
+    public StableStore localStore() {
+      return localBase;
+    }
+
+    @Override
+    public SpillStore spillStore() {
+      return new HeapSpillStore();
+    }
+
+    @Override
+    public RecordCache cache() {
+      return new HeapCache();
+    }
+
+    @Override
+    public RollbackFiles rollbackFiles() {
+      return rollbackFiles;
+    }
+
+    @Override
+    public UserRequests userRequests() {
+      return userRequests;
+    }
+
+    @Override
+    public DirectoryMark mark() {
+      return mark;
+    }
   }
 
   /** The feature level that the directory is marked with. */

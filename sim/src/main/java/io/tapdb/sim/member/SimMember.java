@@ -8,6 +8,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.ReplicaNode;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.peer.Peers;
@@ -288,6 +289,21 @@ public final class SimMember implements Endpoint {
   /** The disk of the log as a power failure would leave it now. */
   public MemoryDisk diskAfterPowerLoss() {
     return disks.log.afterPowerLoss();
+  }
+
+  /** The disk of the log, to damage it. */
+  public MemoryDisk logDisk() {
+    return disks.log;
+  }
+
+  /** The stable store, to damage it. */
+  public RottingStore store() {
+    return disks.rotting;
+  }
+
+  /** Whether the running node could not open its log, and has an empty one in its place. */
+  public boolean hasLostLog() {
+    return node.data().condition().lost().contains(Damage.Kind.OPLOG);
   }
 
   /** Deletes the data directory of the stopped node. */

@@ -82,7 +82,16 @@ public final class Coverage {
     BACKUP_RESTORED,
     MOMENT_RESTORED,
     BLOCKS_COMPARED,
-    MEMBERS_COMPARED;
+    MEMBERS_COMPARED,
+    STORE_DAMAGED,
+    LOG_DAMAGED,
+    VOTE_DAMAGED,
+    COPY_DAMAGED,
+    WITNESS_LOST,
+    HEALED;
+
+    /** What happens only where files are damaged. */
+    public static final Set<Event> OF_DAMAGE = Set.copyOf(EnumSet.range(STORE_DAMAGED, HEALED));
 
     /** What happens in runs of one set. */
     public static final Set<Event> OF_SET =

@@ -12,9 +12,15 @@ final class FaultInjector {
   private static final long SHORTEST_PEACE_MILLIS = 200;
   private static final long LONGEST_PEACE_MILLIS = 5000;
 
+  private static final int DAMAGE_WEIGHT = 4;
+
   private final SimSet set;
   private final ProcessFaults processes;
   private final List<Fault> faults = new ArrayList<>();
+
+  /** Null unless files are damaged in this run. */
+  private final DamageFaults damage;
+
   private boolean over;
   private int injected;
 
@@ -23,6 +29,17 @@ final class FaultInjector {
     this.processes = new ProcessFaults(set, this);
     NetworkFaults networks = new NetworkFaults(set, this);
     ElectionFaults elections = new ElectionFaults(set, this, networks, processes);
+    this.damage =
+        settings.has(SetSimulation.Feature.DAMAGE) ? new DamageFaults(set, this, processes) : null;
+    if (damage != null) {
+      // no operator takes a member away, which may be the only sound one
+      faults.addAll(networks.all());
+      faults.addAll(processes.keepingDisks());
+      for (int weight = 0; weight < DAMAGE_WEIGHT; weight++) {
+        faults.addAll(damage.all());
+      }
+      return;
+    }
     if (settings.has(SetSimulation.Feature.TWO_PRIMARIES)) {
       faults.add(elections::replaceUnnoticed);
       return;
@@ -39,6 +56,18 @@ final class FaultInjector {
   }
 
   void begin() {
+    if (damage != null) {
+      damage.searchLater();
+    }
+    injectLater();
+  }
+
+  /** Whether no damage that was injected is left. */
+  boolean isAllHealed() {
+    return damage == null || damage.isAllHealed();
+  }
+
+  private void injectLater() {
     later(SHORTEST_PEACE_MILLIS, LONGEST_PEACE_MILLIS, this::inject);
   }
 
@@ -63,7 +92,7 @@ final class FaultInjector {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    begin();
+    injectLater();
   }
 
   /** Handles a member whose disk was told to fail. */

@@ -5,6 +5,7 @@ import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -28,6 +29,13 @@ final class ProcessFaults {
   }
 
   List<Fault> all() {
+    List<Fault> all = new ArrayList<>(keepingDisks());
+    all.addAll(List.of(this::wipe, this::wipe, this::emptyStale, this::emptyStale));
+    return all;
+  }
+
+  /** Those in which no operator empties a disk. */
+  List<Fault> keepingDisks() {
     return List.of(
         this::kill,
         this::killPrimary,
@@ -43,11 +51,7 @@ final class ProcessFaults {
         this::slowDisk,
         this::slowDisk,
         this::drift,
-        this::stepClock,
-        this::wipe,
-        this::wipe,
-        this::emptyStale,
-        this::emptyStale);
+        this::stepClock);
   }
 
   /** A host whose process may be killed, or null if too many are down. */

@@ -138,7 +138,7 @@ final class RecoveryCheck {
   /** Whether there is a primary, and every member of its configuration is in its proper state. */
   private boolean isQuiet() {
     wipeStale();
-    if (set.primary() == null) {
+    if (set.primary() == null || !set.injector.isAllHealed()) {
       return false;
     }
     SetConfig config = config();

@@ -55,6 +55,12 @@ record SetPlan(
     return new SetPlan(count, arbiter, 1, CLIENTS, timeout, shortLog, majorityJournals);
   }
 
+  /** The same with oplogs in which no member becomes too stale. */
+  SetPlan withLongLog() {
+    return new SetPlan(
+        members, arbiter, spares, clients, electionTimeoutMillis, false, majorityJournals);
+  }
+
   int hosts() {
     return members + spares;
   }

@@ -51,6 +51,8 @@ public final class SetSimulation {
     SERIES,
     /** The members compare their data all the time. */
     COMPARE,
+    /** Stores, oplogs, votes and copies are damaged, and no operator helps. */
+    DAMAGE,
     /** Every fault replaces the primary without its noticing, which is otherwise rare. */
     TWO_PRIMARIES,
     /** Every fault replaces the primary for less time than a transaction may take. */
@@ -340,7 +342,7 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
@@ -352,7 +354,8 @@ public final class SetSimulation {
             settings.has(Feature.LINKS) ? " --links" : "",
             settings.has(Feature.BACKUPS) ? " --backups" : "",
             settings.has(Feature.SERIES) ? " --series" : "",
-            settings.has(Feature.COMPARE) ? " --compare" : ""),
+            settings.has(Feature.COMPARE) ? " --compare" : "",
+            settings.has(Feature.DAMAGE) ? " --damage" : ""),
         cause);
   }
 }

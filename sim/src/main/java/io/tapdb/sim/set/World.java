@@ -29,6 +29,8 @@ final class World {
   private static final RandomGeneratorFactory<RandomGenerator> RANDOM =
       RandomGeneratorFactory.of("L64X128MixRandom");
 
+  private static final int LOG_HEALED = 7310932;
+
   final SetSimulation.Settings settings;
   final RandomGenerator random;
   final Trace trace = new Trace();
@@ -51,12 +53,15 @@ final class World {
   World(SetSimulation.Settings settings) {
     this.settings = settings;
     this.random = random(settings.seed());
-    SetPlan plan = SetPlan.draw(random, settings.members());
+    boolean hasDamage = settings.has(SetSimulation.Feature.DAMAGE);
+    SetPlan drawn = SetPlan.draw(random, settings.members());
+    SetPlan plan = hasDamage ? drawn.withLongLog() : drawn;
     this.timeline = new Timeline(random(random.nextLong()), trace);
     this.nodes = random(random.nextLong());
     this.network = new SimNetwork(timeline, random(random.nextLong()), coverage, votes);
     boolean hasLinks = settings.has(SetSimulation.Feature.LINKS);
-    sets.add(new SimSet(this, "rs0", plan, hasLinks ? LinkRun.OF_ORIGIN : Map.of()));
+    Map<String, String> others = hasDamage ? Map.of("maxHealingsPerDay", "1000") : Map.of();
+    sets.add(new SimSet(this, "rs0", plan, hasLinks ? LinkRun.OF_ORIGIN : others));
     this.links = hasLinks ? linkToSecondSet() : null;
     this.backups = settings.has(SetSimulation.Feature.BACKUPS) ? backUp(sets.getLast()) : null;
     if (settings.auth()) {
@@ -112,6 +117,9 @@ final class World {
   }
 
   private void logged(SimMember member, NodeLog.Event event) {
+    if (event.id() == LOG_HEALED) {
+      coverage.count(Coverage.Event.HEALED);
+    }
     String source = timeline.millis() + " m" + member.place() + " " + event.component();
     settings.listener().accept(source + " " + event.message() + " " + event.attributes());
   }

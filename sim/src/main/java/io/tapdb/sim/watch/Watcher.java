@@ -186,7 +186,10 @@ public final class Watcher {
     List<Doc> shown = reply.get("cursor").doc().get(batch).doc().documents();
     SimMember member = world.host(host);
     String next = StreamRequests.place(reply);
-    long imagesFrom = member.isRunning() ? member.log().first().timestamp() : Long.MAX_VALUE;
+    // a member that has healed may have kept a longer oplog than its source had images for
+    long copied = member.store().copiedAt().timestamp();
+    long imagesFrom =
+        member.isRunning() ? Math.max(member.log().first().timestamp(), copied) : Long.MAX_VALUE;
     book.shown(
         new StreamIsHistory.Batch(
             this + " on " + member, scope, place, news, shown, next, imagesFrom));

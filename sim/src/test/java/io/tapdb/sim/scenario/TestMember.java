@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.MemberList;
 import io.tapdb.election.message.MemberState;
+import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogCursor;
 import io.tapdb.replica.ReplicaNode;
@@ -16,6 +17,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.UserRequests;
 import io.tapdb.sim.member.MemberWorld;
+import io.tapdb.sim.member.RottingStore;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.testkit.FinalChecks;
 import java.io.IOException;
@@ -124,6 +126,14 @@ public final class TestMember {
   public void wipe() {
     kill();
     host.wipe();
+  }
+
+  void rot(RottingStore.Rot how) {
+    host.store().rot(how);
+  }
+
+  MemoryDisk logDisk() {
+    return host.logDisk();
   }
 
   /** Swaps the data directories of two processes that have ended. */

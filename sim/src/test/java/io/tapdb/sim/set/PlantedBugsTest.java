@@ -19,6 +19,7 @@ import io.tapdb.replica.SafetyRules;
 import io.tapdb.replica.changestream.StreamRules;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.sync.CommitRule;
+import io.tapdb.replica.sync.CopyRule;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.report.Violation;
@@ -62,6 +63,41 @@ class PlantedBugsTest {
     Strategies forgetful = Strategies.HONEST.with(PlantedBugsTest::forgetVote);
     // the term is forgotten too, so entries of a replaced primary are accepted
     assertFound(5, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
+  }
+
+  /** It votes as if it had never had an entry. */
+  @Test
+  void aHealingMemberThatVotesTooEarlyIsFound() {
+    VotingRule hasty =
+        (voter, request) ->
+            VoteRules.answer(
+                new Voter(
+                    voter.config(),
+                    voter.arbiter(),
+                    voter.term(),
+                    voter.lastVote(),
+                    voter.lastWritten().equals(OpTime.NULL)
+                        ? request.lastWritten()
+                        : voter.lastWritten(),
+                    voter.healthyPrimary()),
+                request);
+    assertFoundWithDamage(1, SafetyRules.SOUND.with(hasty), "LeaderHasAllCommitted");
+  }
+
+  @Test
+  void aCopyThatIsNotVerifiedIsFound() {
+    CopyRule trusting = () -> false;
+    assertFoundWithDamage(2, SafetyRules.SOUND.with(trusting), "Fault");
+  }
+
+  private static void assertFoundWithDamage(long lastKnown, SafetyRules rules, String invariant) {
+    assertFound(
+        lastKnown,
+        settings ->
+            settings
+                .with(SetSimulation.Feature.DAMAGE)
+                .withStrategies(Strategies.HONEST.with(rules)),
+        invariant);
   }
 
   /** What a failed sync left readable is regarded as durable at the next start. */

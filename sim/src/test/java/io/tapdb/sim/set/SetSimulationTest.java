@@ -106,6 +106,23 @@ class SetSimulationTest {
   }
 
   @Test
+  @Tag("full")
+  void aSetHealsWithoutAnOperator() throws Exception {
+    Coverage total = new Coverage();
+    List<Long> seeds = LongStream.rangeClosed(1, Long.getLong("seeds", 8)).boxed().toList();
+    run(seeds, seed -> SetSimulation.Settings.of(seed).with(SetSimulation.Feature.DAMAGE))
+        .forEach(outcome -> total.add(outcome.coverage()));
+    System.out.printf("sim: %d seeds with damage: %s%n", seeds.size(), total);
+    assertThat(total.missing(Coverage.Event.OF_DAMAGE)).isEmpty();
+  }
+
+  @Test
+  @Tag("soak")
+  void aSetHealsForAnHour() throws Exception {
+    runForAnHour(seed -> SetSimulation.Settings.of(seed).with(SetSimulation.Feature.DAMAGE));
+  }
+
+  @Test
   @Tag("soak")
   void aSetKeepsItsPromisesForAnHour() throws Exception {
     runForAnHour(SetSimulationTest::settings);
