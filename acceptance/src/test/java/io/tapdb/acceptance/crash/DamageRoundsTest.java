@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.driver.TapClient;
+import io.tapdb.driver.TapCollection;
+import io.tapdb.driver.TapException;
+import io.tapdb.driver.TapReadPreference;
+import io.tapdb.perf.set.SetShape;
+import io.tapdb.perf.set.TestCluster;
+import io.tapdb.testkit.Seeds;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Goal: a set heals from damage to any file, and clients that retry notice nothing. Method: under
+ * load, a random file of a random member, running or killed, gets a flipped bit, is cut or is
+ * deleted. After a scrub the set must be whole; in the end every write must be there once.
+ */
+class DamageRoundsTest {
+  private static final int DOCUMENTS = 2000;
+  private static final String PAD = "x".repeat(500);
+  private static final int CLIENTS = 2;
+  private static final List<String> PARTS =
+      List.of("base", "base", "base", "oplog", "oplog", "local", "");
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
+
+  private final RandomGenerator random = Seeds.random();
+  private final List<String> errors = new CopyOnWriteArrayList<>();
+  private final List<Thread> clients = new ArrayList<>();
+  private final AtomicLong acknowledged = new AtomicLong();
+  private volatile boolean over;
+  private TestCluster set;
+
+  /** The first round is sure to need a copy. */
+  @Test
+  @Tag("full")
+  void twoRounds() throws Exception {
+    run(2);
+  }
+
+  @Test
+  @Tag("soak")
+  void manyRounds() throws Exception {
+    run(Integer.getInteger("rounds", 100));
+  }
+
+  private void run(int rounds) throws Exception {
+    SetShape shape =
+        SetShape.of(3)
+            .withParameter("syncdelay", 1)
+            .withParameter("scrubMBPerSec", 10_000)
+            .withParameter("maxHealingsPerDay", 1000);
+    try (TestCluster started = TestCluster.start(directory, shape);
+        TapClient client = started.connect("&w=majority")) {
+      set = started;
+      TapCollection<Document> counters = client.database("test").collection("c");
+      counters.insertMany(
+          IntStream.range(0, DOCUMENTS)
+              .mapToObj(id -> new Document("_id", id).append("n", 0L).append("pad", PAD))
+              .toList());
+      set.awaitHealthy();
+      set.awaitEqual();
+      try {
+        load(counters);
+        for (int round = 0; round < rounds; round++) {
+          round(round);
+          assertThat(errors).as("errors of clients").isEmpty();
+        }
+      } finally {
+        over = true;
+        for (Thread each : clients) {
+          each.join();
+        }
+      }
+      compare(counters);
+    }
+  }
+
+  /** Each client writes, and reads from the primary and from a secondary. */
+  private void load(TapCollection<Document> counters) {
+    TapCollection<Document> ofSecondary =
+        counters.withReadPreference(TapReadPreference.SECONDARY_PREFERRED);
+    for (int client = 0; client < CLIENTS; client++) {
+      repeat(
+          id -> {
+            Document key = new Document("_id", id);
+            counters.updateOne(key, new Document("$inc", new Document("n", 1)));
+            acknowledged.incrementAndGet();
+            assertThat(counters.findOne(key)).containsEntry("pad", PAD);
+            assertThat(ofSecondary.findOne(key)).containsEntry("pad", PAD);
+          });
+    }
+  }
+
+  private void repeat(IntConsumer request) {
+    RandomGenerator own = Seeds.random(random.nextLong());
+    Runnable loop =
+        () -> {
+          while (!over) {
+            try {
+              request.accept(own.nextInt(DOCUMENTS));
+            } catch (TapException | AssertionError failed) {
+              errors.add(failed.toString());
+            }
+          }
+        };
+    clients.add(Thread.ofPlatform().name("client").start(loop));
+  }
+
+  private void round(int round) throws IOException {
+    int member = round == 0 ? set.awaitPrimary() : random.nextInt(set.size());
+    boolean whileDown = round > 0 && random.nextInt(3) == 0;
+    set.admin(member, new Document("fsync", 1));
+    if (whileDown) {
+      set.process(member).kill();
+    }
+    String harm = round == 0 ? flip(largestTable(member)) : harm(anyFile(member));
+    System.out.printf("round %d: m%d, %s: %s%n", round, member, whileDown ? "down" : "up", harm);
+    if (whileDown) {
+      set.startMember(member);
+    }
+    TestCluster.await("m" + member + " to be sound after " + harm, () -> isSound(member));
+    for (int each = 0; each < set.size(); each++) {
+      int other = each;
+      TestCluster.await("m" + other + " to serve", () -> serves(other));
+    }
+    set.awaitPrimary();
+    long before = acknowledged.get();
+    TestCluster.await("writes to go on", () -> acknowledged.get() > before);
+    long healings = status(member, "damage").getLong("healings");
+    System.out.printf("  whole again; %d healings since its start%n", healings);
+    assertThat(round > 0 || healings == 1).as("the first round has healed").isTrue();
+  }
+
+  private Document status(int member, String section) {
+    try {
+      return set.admin(member, new Document("serverStatus", 1)).get(section, Document.class);
+    } catch (TapException reopening) {
+      assertThat(set.isAlive(member)).as("m%d is alive; see %s", member, set.log(member)).isTrue();
+      return new Document();
+    }
+  }
+
+  private boolean serves(int member) {
+    return status(member, "damage").getInteger("count", 1) == 0
+        && List.of("PRIMARY", "SECONDARY").contains(set.state(member));
+  }
+
+  /** Whether a whole scrub finds nothing. */
+  private boolean isSound(int member) {
+    if (!serves(member)) {
+      return false;
+    }
+    try {
+      set.admin(member, new Document("scrub", 1));
+    } catch (TapException reopening) {
+      return false;
+    }
+    TestCluster.await(
+        "the scrub to end",
+        () -> status(member, "scrub").get("running") instanceof Number n && n.intValue() == 0);
+    Document last = status(member, "scrub").get("last", new Document());
+    return last.get("damagedFiles") instanceof Number n && n.intValue() == 0 && serves(member);
+  }
+
+  private List<Path> files(int member, String part) {
+    try (Stream<Path> found = Files.list(set.dataDirectory(member).resolve(part))) {
+      return found
+          .filter(file -> Files.isRegularFile(file) && !file.endsWith("tapdb.lock"))
+          .filter(file -> file.toFile().length() > 0)
+          .sorted()
+          .toList();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private Path largestTable(int member) {
+    return files(member, "base").stream()
+        .filter(file -> file.toString().endsWith(".sst"))
+        .max(Comparator.comparingLong(file -> file.toFile().length()))
+        .orElseThrow();
+  }
+
+  /** Segments are few among the files of the oplog, and matter most. */
+  private Path anyFile(int member) {
+    String part = PARTS.get(random.nextInt(PARTS.size()));
+    boolean segment = part.equals("oplog") && random.nextBoolean();
+    List<Path> files =
+        files(member, part).stream()
+            .filter(file -> !segment || file.toString().endsWith(".log"))
+            .toList();
+    return files.get(random.nextInt(files.size()));
+  }
+
+  private String harm(Path file) throws IOException {
+    return switch (random.nextInt(4)) {
+      case 0 -> (Files.deleteIfExists(file) ? "deleted " : "too late for ") + name(file);
+      case 1 -> cut(file);
+      default -> flip(file);
+    };
+  }
+
+  /** A segment is mostly empty, but its first megabyte is in use. */
+  private long place(RandomAccessFile file) throws IOException {
+    return random.nextLong(Math.clamp(file.length(), 1, 1 << 20));
+  }
+
+  private String cut(Path file) throws IOException {
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+      open.setLength(place(open));
+      return "cut " + name(file) + " to " + open.length();
+    }
+  }
+
+  private String flip(Path file) throws IOException {
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+      long at = place(open);
+      open.seek(at);
+      int before = open.read();
+      open.seek(at);
+      open.write(before ^ (1 << random.nextInt(8)));
+      return "flipped a bit of " + name(file) + " at " + at;
+    }
+  }
+
+  private String name(Path file) {
+    return directory.relativize(file).toString();
+  }
+
+  private void compare(TapCollection<Document> counters) {
+    assertThat(errors).as("errors of clients").isEmpty();
+    set.awaitEqual();
+    long sum = 0;
+    for (Document each : counters.find()) {
+      sum += each.getLong("n");
+    }
+    assertThat(sum).isEqualTo(acknowledged.get());
+    for (int member = 1; member < set.size(); member++) {
+      assertThat(set.hash(member, "test")).isEqualTo(set.hash(0, "test"));
+    }
+  }
+}
