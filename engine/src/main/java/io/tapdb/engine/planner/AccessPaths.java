@@ -9,6 +9,8 @@ import io.tapdb.document.filter.Implication;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.index.WildcardKeys;
 import io.tapdb.engine.plan.IdLookup;
 import io.tapdb.engine.plan.Reader;
 import java.util.ArrayList;
@@ -143,10 +145,33 @@ final class AccessPaths {
     return uses(choice -> true);
   }
 
+  /** Most indexes have no field that a query tests or sorts by, and cost it nothing. */
+  private boolean mayServe(IndexEntry index) {
+    QuerySpec spec = scope.spec();
+    if (index.isPartial()
+        || index.definition().keys() instanceof WildcardKeys
+        || spec.consumer().ignoresOrder()
+        || spec.onePerValue() != null) {
+      return true;
+    }
+    for (Predicates.Predicate each : scope.predicates().all()) {
+      for (IndexField field : index.fields()) {
+        if (field.path().text().equals(each.path().text())) {
+          return true;
+        }
+      }
+    }
+    return spec.sort() != null
+        && IndexField.holding(spec.sort().parts().getFirst().path(), index.fields()) >= 0;
+  }
+
   private List<IndexAccess> uses(Predicate<IndexChoice> wanted) {
     List<IndexAccess> found = new ArrayList<>();
     for (IndexEntry index : scope.indexes()) {
       scope.countPass();
+      if (!mayServe(index)) {
+        continue;
+      }
       for (IndexChoice choice : IndexChoice.of(index, scope)) {
         scope.reader().hold(choice.ownBoundsBytes());
         if (wanted.test(choice)) {

@@ -183,16 +183,25 @@ public final class Planner {
       }
     }
     found.addAll(paths.optional());
-    boolean narrow = found.stream().anyMatch(Access::narrow);
+    boolean narrow = hasNarrow(found);
     found.addAll(branches.all());
     if (!narrow && isFreeToChoose()) {
-      boolean looksFurther = !repeated && found.stream().noneMatch(Access::narrow);
+      boolean looksFurther = !repeated && !hasNarrow(found);
       addWideWays(uses, looksFurther, found);
     }
     if (found.isEmpty() && (!hasOtherWay || isFreeToChoose())) {
       found.add(hint.index() == null ? byScan(scanDirection() < 0) : byHintedIndex());
     }
     return found;
+  }
+
+  private static boolean hasNarrow(List<Access> ways) {
+    for (Access way : ways) {
+      if (way.narrow()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Not where the answer shows the plan: by index keys, or the order of a capped collection. */
