@@ -32,7 +32,10 @@ public final class KeyTuples {
     this.paths = paths.toArray(new FieldPath[0]);
     this.indexes = new int[this.paths.length][];
     for (int i = 0; i < this.paths.length; i++) {
-      indexes[i] = this.paths[i].parts().stream().mapToInt(FieldPath::arrayIndex).toArray();
+      indexes[i] = new int[this.paths[i].size()];
+      for (int part = 0; part < indexes[i].length; part++) {
+        indexes[i][part] = FieldPath.arrayIndex(this.paths[i].part(part));
+      }
     }
   }
 

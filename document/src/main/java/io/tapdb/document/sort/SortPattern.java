@@ -53,8 +53,14 @@ public final class SortPattern {
     this.computed = computed;
     this.collation = collation;
     this.parts = List.copyOf(parts);
-    this.readsMetadata = parts.stream().anyMatch(part -> part.metadata() != null);
-    this.tuples = new KeyTuples(parts.stream().map(Part::path).toList());
+    List<FieldPath> paths = new ArrayList<>(parts.size());
+    boolean anyMetadata = false;
+    for (Part part : parts) {
+      paths.add(part.path());
+      anyMetadata |= part.metadata() != null;
+    }
+    this.readsMetadata = anyMetadata;
+    this.tuples = new KeyTuples(paths);
   }
 
   /** Parses a pattern that compares strings by their bytes. */
