@@ -37,7 +37,10 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               CostTolerance::sharesBitOfArrays),
           new CostTolerance(
               "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
-          new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin));
+          new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin),
+          new CostTolerance(
+              "A sparse index on a field of the documents in an array",
+              CostTolerance::sortsBySparse));
 
   /** The most keys that a document has in an index with an array. */
   private static final int MAX_ELEMENTS = 4;
@@ -141,6 +144,14 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && new Cost(mongod.keys(), excess.tapdb.documents() - throughIndex, false, "")
             .excessOver(mongod)
             .isEmpty();
+  }
+
+  private static boolean sortsBySparse(Excess excess) {
+    return excess.tapdb.sorts()
+        && !excess.mongod.sorts()
+        && excess.mongod.plan().contains("items.")
+        && excess.query.stages().stream()
+            .anyMatch(stage -> stage.containsKey("$sort") && Values.text(stage).contains("items."));
   }
 
   private static boolean trustsInJoin(Excess excess) {

@@ -91,11 +91,8 @@ final class DistinctAccess {
             .anyMatch(part -> choice.index().isMultikey(choice.fieldOf(part.path())));
   }
 
-  /** Behind an open field or an array, there may be as many jumps as keys. */
+  /** Behind an open field, there may be as many jumps as keys. */
   private static boolean isBehindBounds(IndexChoice choice, int field) {
-    return field <= choice.listed()
-        || IntStream.range(0, field)
-            .allMatch(
-                i -> choice.bounds().fields().get(i) != null && !choice.index().isMultikey(i));
+    return IntStream.range(0, field).allMatch(i -> choice.bounds().fields().get(i) != null);
   }
 }

@@ -149,7 +149,7 @@ final class FieldBounds {
     }
     if (predicate.origin() == Predicates.Origin.EXISTS) {
       // unless the index leaves documents out, this only lets a scan reach its later fields
-      return index.sparse() || index.isPartial() || (field == 0 && !index.isMultikey(0));
+      return index.sparse() || index.isPartial() || field == 0;
     }
     if (isHashed(field)) {
       return keys.arePoints();

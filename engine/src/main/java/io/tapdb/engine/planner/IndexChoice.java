@@ -273,13 +273,16 @@ final class IndexChoice {
     if (field < 0 || !index.isMultikey(field)) {
       return field;
     }
-    return hasOneKeyPerValue(index) && !index.sparse() && hasAllElements(field) ? field : -1;
+    // a sparse index has no key for an element that lacks the field, which sorts as null
+    boolean lacksElements = index.sparse() && path.size() > 1;
+    return hasOneKeyPerValue(index) && !lacksElements && hasAllElements(field) ? field : -1;
   }
 
   /** Whether the bounds leave out no element of the arrays of a matching document. */
   boolean hasAllElements(int field) {
     for (int i = 0; i < index.fields().size(); i++) {
-      if (index.isMultikey(i) && bounds.fields().get(i) != null) {
+      Intervals keys = bounds.fields().get(i);
+      if (index.isMultikey(i) && keys != null && keys != Intervals.ALL) {
         return false;
       }
     }

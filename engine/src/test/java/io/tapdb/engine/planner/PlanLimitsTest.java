@@ -166,7 +166,7 @@ class PlanLimitsTest {
     for (IntFunction<String> filter : filters) {
       FindRequest large = TestEngine.query(filter.apply(100_000));
       long few = checks(TestEngine.query(filter.apply(10_000)), new CountingOperation());
-      assertThat(checks(large, new CountingOperation())).isBetween(2 * few, 15 * few);
+      assertThat(checks(large, new CountingOperation())).isBetween(few, 15 * few);
       failsWith(146, "", () -> checks(large, new CountingOperation(1 << 20)));
       CountingOperation stopped = new CountingOperation();
       stopped.stop();

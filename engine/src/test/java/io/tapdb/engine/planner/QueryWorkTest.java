@@ -187,9 +187,22 @@ class QueryWorkTest {
   }
 
   @Test
+  void theFieldsBehindAnArrayAreSoughtToo() {
+    index("{'items.k': 1, zone: 1}");
+    examines("{'items.k': {$exists: true}, zone: 7} | 0 | 12 | 0");
+    ExaminedWork work = new ExaminedWork();
+    FindRequest request = TestEngine.query("{'items.k': {$lt: 2}}");
+    assertThat(engine.engine().reads().distinct(request, "zone", work).doc().size()).isEqualTo(4);
+    assertThat(work.keys + work.documents).isLessThan(12);
+  }
+
+  @Test
   void anArrayGivesTheOrderOfItsLeastElements() {
     index("{'items.v': 1}");
     examines("{} | 3 | 3 | 3\n{'items.v': 900} | 3 | 3 | 3", top(3, "{'items.v': 1}"));
+    engine.update("{_id: {$lt: 3}}", "{$set: {list: [1, 5]}}", true, false);
+    index("{list: 1}, sparse: true");
+    examines("{list: {$exists: true}} | 3 | 3 | 3", top(3, "{list: 1}"));
   }
 
   @Test
