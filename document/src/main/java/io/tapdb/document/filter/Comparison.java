@@ -81,8 +81,13 @@ final class Comparison implements ValueMatcher {
   }
 
   /** Whether it asks for what is greater than MinKey, or less than MaxKey. */
-  boolean isOfAllTypes() {
+  private boolean isOfAllTypes() {
     return operand.type() == (side.below ? BsonTypes.MAX_KEY : BsonTypes.MIN_KEY);
+  }
+
+  @Override
+  public boolean acceptsAnyArray() {
+    return isOfAllTypes();
   }
 
   private Intervals extreme() {

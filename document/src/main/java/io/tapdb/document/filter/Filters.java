@@ -117,7 +117,7 @@ public final class Filters {
     if (filter instanceof FieldComparison comparison) {
       return comparison.path().overlaps(path) && !comparison.scalarIntervals().isExact();
     }
-    return filter instanceof LogicalFilter || filter instanceof Not
+    return (filter instanceof LogicalFilter || filter instanceof Not)
         ? filter.children().stream().anyMatch(child -> tellsNullFromMissing(child, path))
         : dependencies(filter).overlaps(path.text());
   }

@@ -106,8 +106,7 @@ public final class PathFilter implements Filter {
       // so does an empty array, whose key is undefined
       return intervals.isExact() ? intervals.with(Value.UNDEFINED) : intervals;
     }
-    if (test instanceof Comparison comparison && comparison.isOfAllTypes()) {
-      // the array [MaxKey] as a whole is less than MaxKey, but its index key is MaxKey
+    if (test.acceptsAnyArray()) {
       return hasNumber() ? null : Intervals.ALL;
     }
     // a.0 is also the field "0" of documents in the array a; if it is missing, no index key says so

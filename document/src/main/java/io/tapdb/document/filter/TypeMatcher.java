@@ -30,10 +30,6 @@ final class TypeMatcher implements ValueMatcher {
 
   @Override
   public Intervals intervals() {
-    if (accepted[BsonTypes.ARRAY]) {
-      // an array matches as a whole, whatever the keys of its elements
-      return null;
-    }
     List<Interval> brackets = new ArrayList<>();
     boolean exact = true;
     for (byte type : types) {
@@ -41,6 +37,11 @@ final class TypeMatcher implements ValueMatcher {
       exact &= isAloneInBracket(type);
     }
     return Intervals.of(brackets, exact);
+  }
+
+  @Override
+  public boolean acceptsAnyArray() {
+    return accepted[BsonTypes.ARRAY];
   }
 
   private boolean isAloneInBracket(byte type) {

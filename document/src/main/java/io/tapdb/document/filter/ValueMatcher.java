@@ -27,6 +27,11 @@ interface ValueMatcher {
     return true;
   }
 
+  /** Whether an array passes as a whole, whatever the index keys of its elements. */
+  default boolean acceptsAnyArray() {
+    return false;
+  }
+
   /** The index bounds of values that pass, or null when there are none. */
   default Intervals intervals() {
     return null;

@@ -83,7 +83,7 @@ class IntervalsTest {
             {a: {$type: "number"}} | [[NAN, INF]]
             {a: {$type: "int"}} | [[NAN, INF]] inexact
             {a: {$type: "object"}} | [[{}, [])]
-            {a: {$type: "array"}} | null
+            {a: {$type: "array"}} | [[MIN, MAX]] inexact
             {a: {$type: ["string", "bool"]}} | [["", {}), [false, true]] inexact
             {a: {$mod: [2, 0]}} | [[-INF, INF]] inexact
             {a: {$size: 2}} | null

@@ -9,7 +9,6 @@ import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.PlanNode;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * Plans a query of which one document for each value of a field is enough, by jumping from value to
@@ -18,11 +17,15 @@ import java.util.stream.IntStream;
 final class DistinctAccess {
   private DistinctAccess() {}
 
-  /** The way through the first of these uses that jumps once for each value, or null. */
+  /** The way through the first of these uses that no other can beat by much, or null. */
   static Access direct(List<IndexAccess> uses, OnePerValue wanted) {
+    long bounded = uses.stream().filter(use -> use.choice().isBounded()).count();
     Access fetching = null;
     for (IndexAccess use : uses) {
-      Access access = isDirect(use, wanted) ? through(use, wanted) : null;
+      Access access =
+          isDirect(use, wanted) && bounded <= (use.choice().isBounded() ? 1 : 0)
+              ? through(use, wanted)
+              : null;
       if (access != null && access.rows() instanceof CoveredProjection) {
         return access;
       }
@@ -51,7 +54,7 @@ final class DistinctAccess {
     boolean last = wanted.pick() == OnePerValue.Pick.LAST;
     // read backward, a value that comes twice would end with the wrong document
     boolean once = last && wanted.order() == null;
-    if (field < 0 || (once && field > choice.constants()) || !isBehindBounds(choice, field)) {
+    if (field < 0 || (once && field > choice.constants())) {
       return null;
     }
     // a document that a sparse index lacks has no value
@@ -89,10 +92,5 @@ final class DistinctAccess {
     return sort != null
         && sort.parts().stream()
             .anyMatch(part -> choice.index().isMultikey(choice.fieldOf(part.path())));
-  }
-
-  /** Behind an open field, there may be as many jumps as keys. */
-  private static boolean isBehindBounds(IndexChoice choice, int field) {
-    return IntStream.range(0, field).allMatch(i -> choice.bounds().fields().get(i) != null);
   }
 }

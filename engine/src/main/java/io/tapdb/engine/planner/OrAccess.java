@@ -9,6 +9,7 @@ import io.tapdb.document.filter.Or;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.PlanNode;
+import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortMerge;
 import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
@@ -92,7 +93,11 @@ final class OrAccess {
     if (sort != null && or.children().size() <= MAX_MERGED) {
       addMerge(name + " merged", branches(or, pushed, sort), beside);
     }
-    addUnion(name, branches(or, pushed, null), beside);
+    List<List<Access>> branches = branches(or, pushed, null);
+    addUnion(name, branches, beside);
+    if (sort != null && paths.scope().spec().wanted() > 0 && beside.isEmpty()) {
+      addUnion(name + " of keys", withSortKeys(branches), beside);
+    }
     if (required && found.isEmpty()) {
       throw new TapdbException(
           ErrorCode.NO_QUERY_EXECUTION_PLANS,
@@ -183,6 +188,23 @@ final class OrAccess {
     PlanNode rows =
         lacksDocuments && beside.isEmpty() ? new Fetch(union, null) : tested(union, beside);
     found.add(new Access(name, rows, spec.sort() == null, areNarrow(branches)));
+  }
+
+  /** Only the ways whose keys can be sorted; empty if all can, or a branch has none. */
+  private List<List<Access>> withSortKeys(List<List<Access>> branches) {
+    QuerySpec spec = paths.scope().spec();
+    List<List<Access>> fewer = new ArrayList<>();
+    boolean differs = false;
+    for (List<Access> ways : branches) {
+      List<Access> kept = new ArrayList<>(ways);
+      differs |=
+          kept.removeIf(
+              way ->
+                  SortKeys.Order.of(withoutNeedlessFetch(way), spec.sort(), spec.collation())
+                      == null);
+      fewer.add(kept);
+    }
+    return differs && fewer.stream().noneMatch(List::isEmpty) ? fewer : List.of();
   }
 
   private static PlanNode withoutNeedlessFetch(Access way) {

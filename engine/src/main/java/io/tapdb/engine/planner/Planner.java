@@ -141,7 +141,8 @@ public final class Planner {
     }
     List<IndexAccess> uses = paths.all();
     OnePerValue one = spec.onePerValue();
-    Access direct = one == null ? null : DistinctAccess.direct(uses, one);
+    Access direct =
+        one == null || !branches.all().isEmpty() ? null : DistinctAccess.direct(uses, one);
     if (direct != null) {
       return List.of(direct);
     }

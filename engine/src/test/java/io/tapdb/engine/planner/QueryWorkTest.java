@@ -143,6 +143,7 @@ class QueryWorkTest {
     String rows =
         """
         {zone: {$ne: 1}, at: {$lt: 8}} | 6 | 14 | 6
+        {zone: {$type: "array"}, at: 3} | 0 | 0 | 0
         {zone: {$gte: 0}, at: {$in: [3, 400, 401]}} | 3 | 20 | 3
         {zone: {$gte: 0}, $or: [{at: {$lt: 2}}, {at: {$gt: 797}}]} | 4 | 16 | 4
         {at: {$gte: 400, $lt: 404}} | 4 | 18 | 4
@@ -197,6 +198,17 @@ class QueryWorkTest {
   }
 
   @Test
+  void aJumpFromValueToValueCompetesWithOtherIndexes() {
+    index("{at: 1, name: 1}", "{name: 1}", "{zone: 1, gone: 1, x: 1}");
+    ExaminedWork work = new ExaminedWork();
+    Reads reads = engine.engine().reads();
+    FindRequest one = TestEngine.query("{at: {$gt: 0}, name: 'Name7'}");
+    assertThat(reads.distinct(one, "at", work).doc().size()).isEqualTo(1);
+    assertThat(reads.distinct(TestEngine.query("{zone: 1}"), "x", work).doc().size()).isEqualTo(5);
+    assertThat(work.keys + work.documents).isLessThan(12);
+  }
+
+  @Test
   void anArrayGivesTheOrderOfItsLeastElements() {
     index("{'items.v': 1}");
     examines("{} | 3 | 3 | 3\n{'items.v': 900} | 3 | 3 | 3", top(3, "{'items.v': 1}"));
@@ -217,6 +229,8 @@ class QueryWorkTest {
     examines("{zone: {$lt: 2}} | 5 | 400 | 5", top(5, "{gone: -1, at: 1}"));
     index("{zone: 1, at: 1, x: 1}");
     examines("{$or: [{zone: 1}, {zone: 2, at: {$gt: 9}}]} | 2 | 600 | 2", top(2, "{x: 1, at: 1}"));
+    index("{at: 1}");
+    examines("{$or: [{zone: 1}, {zone: 2, at: {$gt: 9}}]} | 2 | 600 | 2", top(2, "{x: -1, at: 1}"));
     UnaryOperator<FindRequest> english = request -> request.withCollation(ENGLISH);
     examines("{name: /^Name12/} | 11 | 11 | 11", english);
     examines("{name: {$ne: null}} | 5 | 800 | 5", english.andThen(top(5, "{name: -1}"))::apply);

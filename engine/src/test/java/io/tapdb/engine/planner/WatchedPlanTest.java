@@ -27,11 +27,12 @@ class WatchedPlanTest {
 
   @BeforeEach
   void fill() {
-    String row = "{_id: %d, shop: %d, state: %d, a: %d, b: %d, x: %d}";
     engine.insert(
         IntStream.range(0, 3000)
             .mapToObj(
-                i -> row.formatted(i, i % 500 == 1 ? 1 : 0, i % 100 == 0 ? 1 : 0, i, i, i % 20))
+                i ->
+                    "{_id: %d, shop: %d, state: %d, a: %d, b: %d, x: %d}"
+                        .formatted(i, i % 500 == 1 ? 1 : 0, i % 100 == 0 ? 1 : 0, i, i, i % 20))
             .map(Json::parse)
             .toList());
     Stream.of("shop", "state", "a", "b")

@@ -21,11 +21,14 @@ class PipelineWorkTest {
 
   @BeforeEach
   void fill() {
-    String row = "{_id: %d, a: %d, %s at: %d, s: {x: %d}, t: [1, 2], u: %d}";
     List<String> groups = List.of("g: 0,", "g: 1,", "g: 2,", "g: null,", "");
     engine.insert(
         IntStream.range(0, 600)
-            .mapToObj(i -> Json.parse(row.formatted(i, i / 2, groups.get(i % 5), i, i / 2, i / 2)))
+            .mapToObj(
+                i ->
+                    Json.parse(
+                        "{_id: %d, a: %d, %s at: %d, s: {x: %d}, t: [1, 2], u: %d}"
+                            .formatted(i, i / 2, groups.get(i % 5), i, i / 2, i / 2)))
             .toList());
     for (String key : List.of("{a: 1}", "{g: 1, at: -1}", "{'s.x': 1}")) {
       engine.createIndex("{key: " + key + "}");
