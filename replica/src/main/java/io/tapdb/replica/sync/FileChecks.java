@@ -18,7 +18,16 @@ import java.util.function.Consumer;
 public final class FileChecks {
   private final Executor loop;
   private final Runnable ended;
-  private final Set<CompletableFuture<Void>> running = new HashSet<>();
+  private final Set<Running> running = new HashSet<>();
+
+  /** Equal only to itself. */
+  private static final class Running {
+    private final CompletableFuture<Void> check;
+
+    Running(CompletableFuture<Void> check) {
+      this.check = check;
+    }
+  }
 
   /**
    * None runs yet.
@@ -40,13 +49,14 @@ public final class FileChecks {
       outcome.accept(failureOf(check));
       return;
     }
-    running.add(check);
+    Running added = new Running(check);
+    running.add(added);
     var unused =
         check.whenComplete(
             (sound, failed) ->
                 loop.execute(
                     () -> {
-                      if (running.remove(check)) {
+                      if (running.remove(added)) {
                         outcome.accept(failureOf(check));
                         ended.run();
                       }
@@ -74,7 +84,7 @@ public final class FileChecks {
 
   /** Gives up those whose outcome has not been told. */
   public void cancel() {
-    List<CompletableFuture<Void>> all = List.copyOf(running);
+    List<CompletableFuture<Void>> all = running.stream().map(each -> each.check).toList();
     running.clear();
     all.forEach(each -> each.cancel(false));
   }

@@ -60,7 +60,7 @@ public record HealingSurvey(CoreView view, Own own, List<Answer> answers) {
         .filter(this::isFit)
         .min(
             Comparator.comparing((Answer each) -> failed.contains(each.member().host()))
-                .thenComparing(each -> each.member().options().secondaryDelaySecs())
+                .thenComparingLong(each -> each.member().options().secondaryDelaySecs())
                 .thenComparing(each -> each.log().last(), Comparator.reverseOrder()))
         .map(
             best ->
