@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.driver.TapClient;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,6 +37,7 @@ class DamagedCopiesTest {
     SetShape shape =
         SetShape.of(1)
             .withParameter("maxHealingsPerDay", 0)
+            .withParameter("numInitialSyncAttempts", 1000)
             .withMemory(256, 32)
             .withJvmFlag("-XX:TieredStopAtLevel=1");
     try (TestCluster started = TestCluster.start(directory.resolve("set"), shape)) {
@@ -47,11 +49,16 @@ class DamagedCopiesTest {
       String hash = set.hash(sound, "test");
 
       String file = flipInLargest(set.dataDirectory(0).resolve("base"));
+      // or the new member might ask the sound one first
+      set.freeze(sound, true);
       int third = join();
+      Eventually.passes(
+          () ->
+              assertThat(set.admin(0, new Document("replSetHealth", 1)).toJson())
+                  .contains("filesDamaged", file));
+      set.freeze(sound, false);
       set.awaitHealthy();
       assertThat(set.hash(third, "test")).isEqualTo(hash);
-      assertThat(set.admin(0, new Document("replSetHealth", 1)).toJson())
-          .contains("filesDamaged", file);
 
       Path dir = directory.resolve("second");
       String only = "tapdb://" + set.host(0) + "/?directConnection=true";

@@ -70,6 +70,10 @@ final class CostComparison implements CostTolerance.Probe {
     if (code == ProfiledServer.TOO_LARGE || code == TIME_IS_UP) {
       return new Verdict("too large", null);
     }
+    if (code != 0 && expected.reply().toJson().contains("parallel arrays")) {
+      // its $top and $bottom take two fields of one array for two arrays
+      return new Verdict("refused by MongoDB", null);
+    }
     ProfiledServer.Outcome found = tapdb.measure(request);
     Query query = new Query(request);
     if (code != 0 || Answers.code(found.reply()) != 0) {

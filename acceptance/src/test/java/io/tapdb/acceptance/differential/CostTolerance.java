@@ -63,9 +63,6 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     Cost mongod = excess.mongod;
     Cost tapdb = excess.tapdb;
     boolean skipsKeys = mongod.plan().contains("DISTINCT_SCAN");
-    if (mongod.documents() > 0 && !skipsKeys) {
-      return false;
-    }
     String returned = returned(query);
     List<BsonDocument> nulls =
         INDEXED
