@@ -36,6 +36,9 @@ public final class JoinTables {
   /** After so many scans for the same values, a table pays even so. */
   private static final int MAX_REPEATS = 3;
 
+  /** So many held documents are tested in the time that one takes through an index. */
+  private static final int HELD_PER_FETCHED = 4;
+
   private final long maxBytes;
   private final QueryMemory.Part memory;
   private final Map<Field, Lookups> lookups = new HashMap<>();
@@ -113,7 +116,8 @@ public final class JoinTables {
     boolean pays = done.justifiesTable(reader, scans) || (scans && free);
     long[] records =
         scans || (pays && !planner.needsOwnIndex()) ? candidates(scope, reader, pays) : null;
-    if (records == null || (!scans && records.length >= done.perLookup())) {
+    long worthwhile = done.perLookup() * (held.containsKey(uuid) ? HELD_PER_FETCHED : 1);
+    if (records == null || (!scans && records.length >= worthwhile)) {
       done.begins(reader);
       return null;
     }

@@ -144,4 +144,12 @@ class PipelineWorkTest {
         {$group: {_id: "$g", p: {$top: {sortBy: {at: 1}, output: "$u"}}, q: {$last: "$u"}}} | 4 | 0 | 600
         """);
   }
+
+  @Test
+  void aJoinThatFetchesTheSameDocumentsAgainAndAgainHoldsThem() {
+    examines(
+        """
+        {$limit: 40}, {$lookup: {from: "c", localField: "g", foreignField: "g", as: "j"}}, {$project: {n: {$size: "$j"}}} | 40 | 900 | 1600
+        """);
+  }
 }
