@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -25,6 +26,10 @@ final class CostComparison implements CostTolerance.Probe {
   }
 
   private static final int TIME_IS_UP = 50;
+
+  /** It takes two fields of one array for two arrays, and chooses an index that it cannot use. */
+  private static final Pattern FAULTS_OF_MONGODB =
+      Pattern.compile("parallel arrays|on multikey paths cannot use an index");
 
   private final ProfiledServer mongod;
   private final ProfiledServer tapdb;
@@ -70,8 +75,7 @@ final class CostComparison implements CostTolerance.Probe {
     if (code == ProfiledServer.TOO_LARGE || code == TIME_IS_UP) {
       return new Verdict("too large", null);
     }
-    if (code != 0 && expected.reply().toJson().contains("parallel arrays")) {
-      // its $top and $bottom take two fields of one array for two arrays
+    if (code != 0 && FAULTS_OF_MONGODB.matcher(expected.reply().toJson()).find()) {
       return new Verdict("refused by MongoDB", null);
     }
     ProfiledServer.Outcome found = tapdb.measure(request);

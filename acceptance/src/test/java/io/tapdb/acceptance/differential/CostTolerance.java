@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
 
 /** All the ways in which a request may cost more. Each quotes {@code docs/indexes.md}. */
 record CostTolerance(String quote, Predicate<Excess> test) {
@@ -40,12 +41,17 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin),
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
-              CostTolerance::sortsBySparse));
+              CostTolerance::sortsBySparse),
+          new CostTolerance(
+              "A wildcard index serves no path with a position",
+              excess -> BY_POSITION.matcher(excess.mongod.plan()).find()),
+          new CostTolerance("Different values can have the same hash", CostTolerance::jumpsByHash));
 
   /** The most keys that a document has in an index with an array. */
   private static final int MAX_ELEMENTS = 4;
 
   private static final Pattern OF_WILDCARD = Pattern.compile("\\$_path: 1, ([\\w.]+):");
+  private static final Pattern BY_POSITION = Pattern.compile("\\$_path: 1, [\\w.]+\\.\\d");
   private static final List<String> ARRAYS = List.of("tags", "scores", "items", "mixed");
 
   private static final Pattern INDEXED = Pattern.compile("([\\w.]+): -?1");
@@ -149,6 +155,13 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && excess.mongod.plan().contains("items.")
         && excess.query.stages().stream()
             .anyMatch(stage -> stage.containsKey("$sort") && Values.text(stage).contains("items."));
+  }
+
+  private static boolean jumpsByHash(Excess excess) {
+    String plan = excess.mongod.plan();
+    return plan.startsWith("DISTINCT_SCAN")
+        && excess.query.request().get("key") instanceof BsonString key
+        && plan.contains(key.getValue() + ": \"hashed\"");
   }
 
   private static boolean trustsInJoin(Excess excess) {

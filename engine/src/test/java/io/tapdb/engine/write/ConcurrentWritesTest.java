@@ -192,7 +192,7 @@ class ConcurrentWritesTest {
           }
         });
     assertThat(engine.problems()).isEmpty();
-    assertThat(engine.plan(TestEngine.query("{a: 3}"))).isEqualTo("FETCH < IXSCAN a_1_b_1");
+    assertThat(engine.plan(TestEngine.query("{a: 1}"))).isEqualTo("FETCH < IXSCAN a_1_b_1");
   }
 
   @Test
