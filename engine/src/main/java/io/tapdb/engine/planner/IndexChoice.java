@@ -168,7 +168,9 @@ final class IndexChoice {
     for (int i = 0; i < index.fields().size() && bounds.fields().get(i) != null; i++) {
       if (!fields.of(i).isEmpty()) {
         Intervals keys = bounds.fields().get(i);
-        return index.isMultikey(i)
+        // a pattern neither narrows nor tests the keys of a collation
+        boolean blind = !index.collation().isSimple() && !keys.isExact();
+        return (index.isMultikey(i) || blind)
             ? keys.arePoints()
             : !keys.areOpen() || ((index.sparse() || index.isPartial()) && !index.isMultikey());
       }

@@ -170,6 +170,12 @@ class QueryWorkTest {
   }
 
   @Test
+  void aPatternScansTheCollectionRatherThanAnIndexWithACollation() {
+    index("{name: 1}, collation: {locale: 'en'}");
+    examines("{name: /^name123$/i} | 1 | 0 | 800");
+  }
+
+  @Test
   void eachConditionOnAnArrayIsTried() {
     index("{tags: 1}", "{'items.v': 1}", "{'items.k': 1, 'items.v': 1}");
     examines(
