@@ -29,7 +29,7 @@ final class World {
   private static final RandomGeneratorFactory<RandomGenerator> RANDOM =
       RandomGeneratorFactory.of("L64X128MixRandom");
 
-  private static final int LOG_HEALED = 7310932;
+  private static final int HEALED = 7310932;
 
   final SetSimulation.Settings settings;
   final RandomGenerator random;
@@ -117,7 +117,7 @@ final class World {
   }
 
   private void logged(SimMember member, NodeLog.Event event) {
-    if (event.id() == LOG_HEALED) {
+    if (event.id() == HEALED) {
       coverage.count(Coverage.Event.HEALED);
     }
     String source = timeline.millis() + " m" + member.place() + " " + event.component();
