@@ -43,8 +43,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               "A sparse index on a field of the documents in an array",
               CostTolerance::sortsBySparse),
           new CostTolerance(
-              "A wildcard index serves no path with a position",
-              excess -> BY_POSITION.matcher(excess.mongod.plan()).find()),
+              "A wildcard index serves no path with a position", CostTolerance::usesPosition),
           new CostTolerance("Different values can have the same hash", CostTolerance::jumpsByHash));
 
   /** The most keys that a document has in an index with an array. */
@@ -155,6 +154,10 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && excess.mongod.plan().contains("items.")
         && excess.query.stages().stream()
             .anyMatch(stage -> stage.containsKey("$sort") && Values.text(stage).contains("items."));
+  }
+
+  private static boolean usesPosition(Excess excess) {
+    return BY_POSITION.matcher(excess.mongod.plan()).find();
   }
 
   private static boolean jumpsByHash(Excess excess) {
