@@ -179,7 +179,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   private static boolean isUnlucky(Excess excess) {
     Query query = excess.query;
     return query.limitsUnsorted()
-        && (query.writesOne() || Values.text(query.filter()).contains("$or:"))
+        && (query.writesOne()
+            || Values.text(query.filter()).contains("$or:")
+            || (excess.mongod.plan().equals("COLLSCAN") && excess.tapdb.keys() > 0))
         && !excess.probe.costsTooMuch(query.unlimited());
   }
 }

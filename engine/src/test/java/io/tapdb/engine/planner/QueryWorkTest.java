@@ -130,6 +130,7 @@ class QueryWorkTest {
     examines(
         """
         {x: {$in: []}} | 0 | 0 | 0
+        {_id: {$in: [-1, -2, 3]}} | 1 | 1 | 1
         {x: 1, $nor: [{x: 1}]} | 0 | 0 | 0
         {$or: [{at: 5}, {x: {$in: []}}, {items: {$elemMatch: {k: {$all: []}}}}]} | 1 | 1 | 1
         {$nor: [{at: {$gte: 3}}], x: {$nin: []}} | 3 | 3 | 3
