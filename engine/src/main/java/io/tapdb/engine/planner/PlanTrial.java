@@ -22,8 +22,8 @@ final class PlanTrial {
   private static final long FIRST_BUDGET = 250;
   private static final long LAST_BUDGET = 16_000;
 
-  /** The same for the ways of one branch of an {@code $or}, which no cache keeps. */
-  private static final long FIRST_BUDGET_OF_BRANCH = 16;
+  /** The first for a choice that no cache keeps, such as that in a branch of an {@code $or}. */
+  private static final long FIRST_UNCACHED_BUDGET = 16;
 
   private static final int FIRST_BATCH = 101;
 
@@ -154,7 +154,7 @@ final class PlanTrial {
   /** The plan that finishes with the least work; the first if all need much. */
   Candidate cheapest(Reader reader) {
     Outcome best = null;
-    for (long budget = FIRST_BUDGET_OF_BRANCH; budget <= 2 * LAST_BUDGET; budget *= GROWTH) {
+    for (long budget = FIRST_UNCACHED_BUDGET; budget <= 2 * LAST_BUDGET; budget *= GROWTH) {
       best = round(reader, budget, Progress.FINISHED, null).getFirst();
       if (best.isDecided()) {
         break;

@@ -27,8 +27,9 @@ import java.util.List;
  * Finds the candidate plans of a query: by {@code _id}, by an index that bounds the keys or
  * provides the order, by one index for each branch of an {@code $or}, or by a collection scan.
  *
- * <p>If several indexes are suitable, a cheap heuristic puts the most promising first; {@link
- * PlanTrial} decides by trying them. Used for one query.
+ * <p>It reads the filter in its {@link NormalForm}. If several indexes are suitable, a cheap
+ * heuristic puts the most promising first; {@link PlanTrial} decides by trying them. Used for one
+ * query.
  */
 public final class Planner {
   /** The name of the plan that scans the collection. */
