@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.crash;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
@@ -11,16 +13,21 @@ import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,11 +48,22 @@ class DamageRoundsTest {
   private static final int CLIENTS = 2;
   private static final List<String> PARTS =
       List.of("base", "base", "base", "oplog", "oplog", "local", "");
+  private static final List<Harm> HARMS = List.of(Harm.FLIP, Harm.FLIP, Harm.CUT, Harm.DELETE);
+
+  private enum Harm {
+    FLIP,
+    CUT,
+    DELETE
+  }
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
   private final RandomGenerator random = Seeds.random();
+
+  /** Apart, because how often it is asked depends on timing. */
+  private final RandomGenerator places = Seeds.random(random.nextLong());
+
   private final List<String> errors = new CopyOnWriteArrayList<>();
   private final List<Thread> clients = new ArrayList<>();
   private final AtomicLong acknowledged = new AtomicLong();
@@ -83,9 +101,9 @@ class DamageRoundsTest {
       set.awaitEqual();
       try {
         load(counters);
-        for (int round = 0; round < rounds; round++) {
+        healPrimary();
+        for (int round = 1; round < rounds; round++) {
           round(round);
-          assertThat(errors).as("errors of clients").isEmpty();
         }
       } finally {
         over = true;
@@ -128,18 +146,33 @@ class DamageRoundsTest {
     clients.add(Thread.ofPlatform().name("client").start(loop));
   }
 
+  /** A compaction may delete the table before anything reads it; then another is damaged. */
+  private void healPrimary() {
+    int member = set.awaitPrimary();
+    while (healings(member) == 0) {
+      awaitWhole(member, harm(() -> largestTable(member), Harm.FLIP));
+    }
+  }
+
   private void round(int round) throws IOException {
-    int member = round == 0 ? set.awaitPrimary() : random.nextInt(set.size());
-    boolean whileDown = round > 0 && random.nextInt(3) == 0;
-    set.admin(member, new Document("fsync", 1));
+    int member = random.nextInt(set.size());
+    boolean whileDown = random.nextInt(3) == 0;
+    String part = PARTS.get(random.nextInt(PARTS.size()));
+    // segments are few among the files of the oplog, and matter most
+    String suffix = part.equals("oplog") && random.nextBoolean() ? ".log" : "";
+    Harm how = HARMS.get(random.nextInt(HARMS.size()));
     if (whileDown) {
       set.process(member).kill();
     }
-    String harm = round == 0 ? flip(largestTable(member)) : harm(anyFile(member));
+    String harm = harm(() -> anyOf(files(member, part, suffix)), how);
     System.out.printf("round %d: m%d, %s: %s%n", round, member, whileDown ? "down" : "up", harm);
     if (whileDown) {
       set.startMember(member);
     }
+    awaitWhole(member, harm);
+  }
+
+  private void awaitWhole(int member, String harm) {
     TestCluster.await("m" + member + " to be sound after " + harm, () -> isSound(member));
     for (int each = 0; each < set.size(); each++) {
       int other = each;
@@ -148,9 +181,14 @@ class DamageRoundsTest {
     set.awaitPrimary();
     long before = acknowledged.get();
     TestCluster.await("writes to go on", () -> acknowledged.get() > before);
-    long healings = status(member, "damage").getLong("healings");
-    System.out.printf("  whole again; %d healings since its start%n", healings);
-    assertThat(round > 0 || healings == 1).as("the first round has healed").isTrue();
+    System.out.printf("  whole again; %d healings since its start%n", healings(member));
+    assertThat(errors).as("errors of clients").isEmpty();
+  }
+
+  private long healings(int member) {
+    return set.admin(member, new Document("serverStatus", 1))
+        .get("damage", Document.class)
+        .getLong("healings");
   }
 
   private Document status(int member, String section) {
@@ -184,11 +222,11 @@ class DamageRoundsTest {
     return last.get("damagedFiles") instanceof Number n && n.intValue() == 0 && serves(member);
   }
 
-  private List<Path> files(int member, String part) {
+  private List<Path> files(int member, String part, String suffix) {
     try (Stream<Path> found = Files.list(set.dataDirectory(member).resolve(part))) {
       return found
           .filter(file -> Files.isRegularFile(file) && !file.endsWith("tapdb.lock"))
-          .filter(file -> file.toFile().length() > 0)
+          .filter(file -> file.toString().endsWith(suffix) && file.toFile().length() > 0)
           .sorted()
           .toList();
     } catch (IOException failed) {
@@ -196,52 +234,47 @@ class DamageRoundsTest {
     }
   }
 
-  private Path largestTable(int member) {
-    return files(member, "base").stream()
-        .filter(file -> file.toString().endsWith(".sst"))
-        .max(Comparator.comparingLong(file -> file.toFile().length()))
-        .orElseThrow();
+  /** A member of a set has none until it has flushed what a majority has committed. */
+  private Optional<Path> largestTable(int member) {
+    return files(member, "base", ".sst").stream()
+        .max(Comparator.comparingLong(file -> file.toFile().length()));
   }
 
-  /** Segments are few among the files of the oplog, and matter most. */
-  private Path anyFile(int member) {
-    String part = PARTS.get(random.nextInt(PARTS.size()));
-    boolean segment = part.equals("oplog") && random.nextBoolean();
-    List<Path> files =
-        files(member, part).stream()
-            .filter(file -> !segment || file.toString().endsWith(".log"))
-            .toList();
-    return files.get(random.nextInt(files.size()));
+  private Optional<Path> anyOf(List<Path> files) {
+    return files.stream().skip(places.nextInt(Math.max(files.size(), 1))).findFirst();
   }
 
-  private String harm(Path file) throws IOException {
-    return switch (random.nextInt(4)) {
-      case 0 -> (Files.deleteIfExists(file) ? "deleted " : "too late for ") + name(file);
-      case 1 -> cut(file);
-      default -> flip(file);
-    };
+  /** Waits for a file that is still there when it is opened; returns what was done. */
+  private String harm(Supplier<Optional<Path>> choice, Harm how) {
+    AtomicReference<String> done = new AtomicReference<>();
+    TestCluster.await(
+        "a file to damage",
+        () -> {
+          choice.get().map(file -> harm(file, how)).ifPresent(done::set);
+          return done.get() != null;
+        });
+    return done.get();
   }
 
-  /** A segment is mostly empty, but its first megabyte is in use. */
-  private long place(RandomAccessFile file) throws IOException {
-    return random.nextLong(Math.clamp(file.length(), 1, 1 << 20));
-  }
-
-  private String cut(Path file) throws IOException {
-    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-      open.setLength(place(open));
-      return "cut " + name(file) + " to " + open.length();
-    }
-  }
-
-  private String flip(Path file) throws IOException {
-    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-      long at = place(open);
-      open.seek(at);
-      int before = open.read();
-      open.seek(at);
-      open.write(before ^ (1 << random.nextInt(8)));
-      return "flipped a bit of " + name(file) + " at " + at;
+  private String harm(Path file, Harm how) {
+    try (FileChannel open = FileChannel.open(file, READ, WRITE)) {
+      // a segment is mostly empty, but its first megabyte is in use
+      long at = places.nextLong(Math.clamp(open.size(), 1, 1 << 20));
+      switch (how) {
+        case DELETE -> Files.delete(file);
+        case CUT -> open.truncate(at);
+        case FLIP -> {
+          ByteBuffer one = ByteBuffer.allocate(1);
+          open.read(one, at);
+          one.put(0, (byte) (one.get(0) ^ (1 << places.nextInt(8))));
+          open.write(one.clear(), at);
+        }
+      }
+      return how + " " + name(file) + " at " + at;
+    } catch (NoSuchFileException gone) {
+      return null;
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
     }
   }
 
