@@ -105,7 +105,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The members of {{ $labels.job }} have different data.
-          description: replSetHealth names the documents and the odd member. Recopy that member, then run replSetCompare.
+          description: replSetHealth names the documents and the odd member. Run resync on that member, then run replSetCompare.
       - alert: TapDBLinkStopped
         expr: max by (namespace, job, origin, target) (tapdb_link_state{job="tapdb"}) == 2
         for: 5m

@@ -118,6 +118,7 @@ import io.tapdb.replica.command.replset.ReplSetStepUpCommand;
 import io.tapdb.replica.command.replset.ReplSetSurveyCommand;
 import io.tapdb.replica.command.replset.ReplSetSyncFromCommand;
 import io.tapdb.replica.command.replset.ReplSetTestEgressCommand;
+import io.tapdb.replica.command.replset.ResyncCommand;
 import io.tapdb.replica.command.replset.SetFacts;
 import io.tapdb.replica.command.report.CollectionReports;
 import io.tapdb.replica.command.report.NodeReports;
@@ -395,6 +396,7 @@ public final class Commands {
         new ReplSetFreezeCommand(member),
         new ReplSetMaintenanceCommand(member),
         new ReplSetSyncFromCommand(member),
+        new ResyncCommand(member, writeLock),
         new ReplSetGetRbidCommand(member),
         new ReplSetTestEgressCommand(member),
         new ReplSetAbortPrimaryCatchUpCommand(member),

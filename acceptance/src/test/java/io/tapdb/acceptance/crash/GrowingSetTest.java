@@ -141,7 +141,7 @@ class GrowingSetTest {
       TestCluster.await(
           "it to be too stale", () -> set.status(behind).getBoolean("tooStale", false));
       SetChecks.awaitState(set, behind, "RECOVERING");
-      assertThat(SetChecks.hasLogged(set, behind, "empty its data directory")).isTrue();
+      assertThat(SetChecks.hasLogged(set, behind, "run resync on it")).isTrue();
     }
   }
 

@@ -18,9 +18,9 @@ import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TestCluster;
+import io.tapdb.sim.member.OneEntry;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -75,10 +75,14 @@ class OddMemberTest {
           .satisfies(
               each -> assertThat(each).containsEntry("ns", "test.c").containsEntry("_id", id));
       assertThat(SetChecks.hasLogged(set, set.primary(), "have different data")).isTrue();
+      assertThat(finding.getString("command")).contains("{resync: 1}", set.host(odd));
 
-      set.process(odd).stop();
-      Files.move(set.dataDirectory(odd), directory.resolve("odd"));
-      set.startMember(odd);
+      set.admin(odd, new Document("resync", 1));
+      TestCluster.await(
+          "the copy",
+          Duration.ofMinutes(5),
+          () -> SetChecks.hasLogged(set, odd, "Replaced the data"));
+      SetChecks.awaitState(set, odd, "SECONDARY");
       assertThat(compare(set)).isEmpty();
     }
   }

@@ -51,6 +51,7 @@ class GeneratedOverloadsTest {
           "replSetResizeOplog",
           "replSetStepDown",
           "replSetStepUp",
+          "resync",
           // they name hosts
           "replSetSyncFrom",
           "replSetTestEgress",

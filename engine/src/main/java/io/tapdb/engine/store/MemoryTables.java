@@ -47,6 +47,11 @@ public final class MemoryTables {
     return disk.flushed().equals(state.flushed());
   }
 
+  /** Lets them continue no store; only while no engine uses them. */
+  public void forget() {
+    state = new State(null, Map.of(), Map.of());
+  }
+
   /** A store of these tables and those on disk. */
   public StableStore with(StableStore disk) {
     if (!belongTo(disk)) {

@@ -57,10 +57,15 @@ public final class Comparison {
   public synchronized void start() {
     Doc left = file.read();
     try {
-      results = left.isEmpty() ? Results.NONE : Results.read(new Message(left));
+      adopt(left.isEmpty() ? Results.NONE : Results.read(new Message(left)));
     } catch (TapdbException ofAnotherVersion) {
       file.delete();
     }
+  }
+
+  private void adopt(Results newer) {
+    results = newer;
+    node.data().condition().odd(newer.suspects());
   }
 
   public synchronized void stop() {
@@ -134,7 +139,7 @@ public final class Comparison {
     boolean isNews =
         !reached.newest().isRunning()
             || reached.differences().size() != results.differences().size();
-    results = reached;
+    adopt(reached);
     walk = reached.newest().isRunning() ? from : null;
     if (isNews) {
       publish();
@@ -186,7 +191,7 @@ public final class Comparison {
     Message.require(message.text("set").equals(set()), "set");
     synchronized (this) {
       if (sent.stamp().isAfter(results.stamp())) {
-        results = sent;
+        adopt(sent);
         walk = null;
       }
     }

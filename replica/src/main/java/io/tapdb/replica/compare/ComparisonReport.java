@@ -48,13 +48,13 @@ public final class ComparisonReport {
             ? others
                 + " differ in "
                 + what
-                + ". No majority tells which is right: read it on each, and recopy those that are wrong"
+                + ". No majority tells which is right: read it on each, and run resync on those that are wrong, from one that is right"
             : host
                 + " differs from "
                 + others
                 + " in "
                 + what
-                + ". Reads from it may be wrong: recopy it";
+                + ". Reads from it may be wrong: run resync on it";
     DocWriter facts =
         new DocWriter()
             .put("host", host.isEmpty() ? Value.MISSING : Value.of(host))

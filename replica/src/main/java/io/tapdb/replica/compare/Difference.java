@@ -30,16 +30,20 @@ record Difference(Table table, String namespace, long recordId, Value id, Sides 
    * @param lacking those of both that lack it
    */
   record Sides(List<String> odd, List<String> others, List<String> lacking) {
+    /** Those that may be wrong: all, unless a majority tells. */
+    List<String> suspects() {
+      return odd.isEmpty() ? others : odd;
+    }
+
     /**
      * Whether the members can be called equal again, now that these of them were found equal.
      *
      * @param members all that have data in the set now
      */
     boolean areCovered(Set<String> compared, Set<String> members) {
-      List<String> suspects =
-          (odd.isEmpty() ? others : odd).stream().filter(members::contains).toList();
+      List<String> present = suspects().stream().filter(members::contains).toList();
       // those that were odd may well agree with each other
-      return compared.containsAll(suspects)
+      return compared.containsAll(present)
           && (!odd.containsAll(compared) || compared.containsAll(members));
     }
   }

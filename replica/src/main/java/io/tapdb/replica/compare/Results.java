@@ -45,6 +45,14 @@ record Results(Stamp stamp, Pass newest, Pass complete, long ended, List<Differe
     return new Results(stamp, newest, complete, ended, List.copyOf(all));
   }
 
+  /** The members that may be wrong in one of the differences. */
+  List<String> suspects() {
+    return differences.stream()
+        .flatMap(each -> each.sides().suspects().stream())
+        .distinct()
+        .toList();
+  }
+
   Results begunAt(long millis) {
     return with(
         new Pass(newest.number() + 1, millis, Pass.Place.startOf(Table.COLLECTIONS), 0, List.of()));

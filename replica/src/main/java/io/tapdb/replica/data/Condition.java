@@ -2,6 +2,7 @@
 package io.tapdb.replica.data;
 
 import io.tapdb.oplog.OpTime;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -49,6 +50,7 @@ public final class Condition {
   private volatile boolean frozen;
   private volatile OpTime promised = OpTime.NULL;
   private volatile Healing healing = Healing.NONE;
+  private volatile List<String> odd = List.of();
 
   void opening(Set<Damage.Kind> without) {
     lost = Set.copyOf(without);
@@ -98,6 +100,15 @@ public final class Condition {
 
   public void healing(Healing now) {
     healing = now;
+  }
+
+  /** The members that comparisons have found to differ, and which are therefore poor sources. */
+  public List<String> odd() {
+    return odd;
+  }
+
+  public void odd(List<String> hosts) {
+    odd = hosts;
   }
 
   /** How often damaged data were replaced since the node started. */

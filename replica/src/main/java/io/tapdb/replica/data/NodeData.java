@@ -427,7 +427,13 @@ public final class NodeData {
   /** Like {@link #reopen}, for a change that puts a copy in place. */
   public void install(Runnable interrupt, Replacement what, Change change, Runnable done) {
     condition.promise(what.promised());
-    reopen(interrupt, log -> what.make(ports, settings, damage, log, change), done);
+    Change all =
+        log -> {
+          // they may be what is wrong, and would pass for those of a copy with the same optime
+          memory.forget();
+          what.make(ports, settings, damage, log, change);
+        };
+    reopen(interrupt, all, done);
   }
 
   private void whenUnused(Runnable interrupt, long deadline, Runnable then) {

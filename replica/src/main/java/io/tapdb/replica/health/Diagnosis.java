@@ -143,7 +143,7 @@ public final class Diagnosis {
       add(
           "tooStale",
           "this member is too stale: the oplogs of the others no longer reach back to its last"
-              + " entry. Stop it, empty its data directory and start it again",
+              + " entry. Run resync on it",
           new DocWriter());
     }
     if (role().maintenance() > 0) {

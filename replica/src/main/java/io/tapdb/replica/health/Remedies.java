@@ -22,13 +22,12 @@ public final class Remedies {
       case "memberTooOld" -> start(facts.get("host"), ", after an upgrade");
       case "parameterDiffers" ->
           start(facts.get("host"), " and the same " + facts.get("parameter").string());
-      case "tooStale" -> "tapdb start OPTIONS  # this member, with its data directory emptied";
+      case "tooStale" -> admin("resync: 1") + "  // on this member";
       case "membersDiffer" ->
-          "tapdb start OPTIONS  # "
-              + (facts.has("host")
-                  ? Printable.name(facts.get("host").string())
-                  : "the member that is wrong")
-              + ", with its data directory emptied";
+          facts.has("host")
+              ? admin("resync: 1") + "  // on " + Printable.name(facts.get("host").string())
+              : admin("resync: 1, from: \"HOST:PORT\", force: true")
+                  + "  // on a member that is wrong";
       case "accessControlOff" -> "tapdb start OPTIONS --auth --keyFile FILE  # each member";
       case "removed" -> "rs.add(\"HOST:PORT\")  // this node, on the primary";
       case "replicasMissing" ->

@@ -33,6 +33,7 @@ import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.DataPlane;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.RecoveryHistory;
+import io.tapdb.replica.sync.ResyncSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -399,6 +400,11 @@ public final class Member implements Membership, DataEvents {
   @Override
   public void syncFrom(HostPort source, AdminReply answer) {
     loop.execute(() -> data.syncFrom(source, answer));
+  }
+
+  @Override
+  public void resync(ResyncSource source, AdminReply answer) {
+    loop.execute(() -> data.resync(source, answer));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.RecoveryHistory;
+import io.tapdb.replica.sync.ResyncSource;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -147,4 +148,9 @@ public interface Membership {
    * Uses that member as sync source until it is no longer suitable; answers with the previous one.
    */
   void syncFrom(HostPort source, AdminReply answer);
+
+  /** Begins to replace the data by those of another member, and answers with its address. */
+  default void resync(ResyncSource source, AdminReply answer) {
+    throw new TapdbException(ErrorCode.NO_REPLICATION_ENABLED, "not running with --replSet");
+  }
 }

@@ -67,6 +67,9 @@ public interface DataPlane extends StreamAcceptor {
   /** Uses that member as sync source, if it is suitable, until there is a reason to leave it. */
   void syncFrom(HostPort source, AdminReply answer);
 
+  /** Begins to replace the data by those of another member, and answers with its address. */
+  void resync(ResyncSource source, AdminReply answer);
+
   /**
    * Writes the first entry of a new set, of term 0, after the entries that the node wrote while it
    * was standalone.

@@ -12,6 +12,7 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.DamageRecord;
+import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ final class Healing {
   private final Condition condition;
   private final PeerCalls calls;
   private final HealingBudget budget;
+  private final Resync resync;
   private final Set<HostPort> failed = new HashSet<>();
   private volatile boolean aside;
   private volatile boolean hasSuccessor;
@@ -63,6 +65,7 @@ final class Healing {
     this.condition = context.data().condition();
     this.calls = new PeerCalls(context.peers(), context.replicationExecutor());
     this.budget = new HealingBudget(context.setup().ports());
+    this.resync = new Resync(context);
     this.nextNanos = context.nowNanos();
   }
 
@@ -76,12 +79,19 @@ final class Healing {
         : new Event.FitnessChanged(promised, canLead);
   }
 
+  /** Takes an operator's request for a copy. */
+  void resync(ResyncSource source, AdminReply answer) {
+    resync.ask(source, owner.isBusy(), answer);
+    look();
+  }
+
   /** Asks the others if that is due; called often. */
   void look() {
     if (awaited > 0 || owner.isBusy()) {
       return;
     }
-    if (!isNeeded()) {
+    resync.giveUpIfLate();
+    if (!isNeeded() && !resync.isAsked()) {
       hasSuccessor = false;
       standAside(false);
       condition.healing(Condition.Healing.NONE);
@@ -146,7 +156,7 @@ final class Healing {
   }
 
   private void decide(HealingSurvey survey) {
-    if (owner.isBusy() || !isNeeded()) {
+    if (owner.isBusy() || copiesForOperator(survey) || !isNeeded()) {
       return;
     }
     Optional<HealingSurvey.Plan> plan = survey.plan(failed);
@@ -162,6 +172,20 @@ final class Healing {
     if (!waits && survey.view().role().phase() == CoreView.LeaderPhase.NONE) {
       owner.copy(plan.orElseThrow());
     }
+  }
+
+  /** Neither {@code maxHealingsPerDay} nor the lack of damage keeps an operator from a copy. */
+  private boolean copiesForOperator(HealingSurvey survey) {
+    Optional<HealingSurvey.Plan> plan = resync.plan(survey, failed);
+    if (plan.isPresent() || !isNeeded()) {
+      standAside(plan.isPresent());
+      context.report(new Event.Tick());
+      nextNanos = context.nowNanos() + PAUSE_NANOS;
+    }
+    if (plan.isPresent() && survey.view().role().phase() == CoreView.LeaderPhase.NONE) {
+      owner.copy(plan.get());
+    }
+    return plan.isPresent();
   }
 
   private Condition.Healing stateFor(Optional<HealingSurvey.Plan> plan, long allowed) {
@@ -213,10 +237,14 @@ final class Healing {
     }
     failed.clear();
     failures = 0;
-    budget.spend();
-    condition.healings().incrementAndGet();
     condition.healing(Condition.Healing.NONE);
     standAside(false);
+    if (resync.isAsked()) {
+      resync.done(plan.source().host());
+      return;
+    }
+    budget.spend();
+    condition.healings().incrementAndGet();
     context
         .nodeLog()
         .info(

@@ -59,7 +59,8 @@ public record HealingSurvey(CoreView view, Own own, List<Answer> answers) {
     return answers.stream()
         .filter(this::isFit)
         .min(
-            Comparator.comparing((Answer each) -> failed.contains(each.member().host()))
+            Comparator.comparing(this::isOdd)
+                .thenComparing(each -> failed.contains(each.member().host()))
                 .thenComparingLong(each -> each.member().options().secondaryDelaySecs())
                 .thenComparing(each -> each.log().last(), Comparator.reverseOrder()))
         .map(
@@ -68,6 +69,12 @@ public record HealingSurvey(CoreView view, Own own, List<Answer> answers) {
                     best.member(),
                     own.log() != Log.SOUND || (hasDiverged(best) && own.isStuck()),
                     own.log() == Log.LOST ? promised() : own.last()));
+  }
+
+  /** Whether any of the members knows of a comparison after which that one may be wrong. */
+  boolean isOdd(Answer answer) {
+    String host = answer.member().host().toString();
+    return answers.stream().anyMatch(each -> each.soundness().odd().contains(host));
   }
 
   private boolean isFit(Answer answer) {

@@ -148,8 +148,8 @@ final class ReadabilityTracker {
             NodeLog.Component.REPL,
             LOG_TOO_STALE,
             "This member is too stale: the oplogs of the others no longer reach back to its last"
-                + " entry. It looks for a member with an older oplog; if there is none, stop it,"
-                + " empty its data directory, and start it again, so that it copies the data again",
+                + " entry. It looks for a member with an older oplog; if there is none, run"
+                + " resync on it, so that it copies the data again",
             facts(source, what));
     reportState();
   }

@@ -260,6 +260,11 @@ public final class Replication implements DataPlane {
   }
 
   @Override
+  public void resync(ResyncSource from, AdminReply answer) {
+    context.replicationExecutor().execute(() -> following.healing().resync(from, answer));
+  }
+
+  @Override
   public void begin(Runnable durable) {
     orders.submit(() -> leading.initiate(durable));
   }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
+import java.util.List;
 
 /**
  * What a member adds about damage when it answers an {@link OplogQuery}. A sound member adds
@@ -14,15 +15,18 @@ import io.tapdb.replica.data.NodeData;
  *
  * @param isStuck whether its data change no more
  * @param owes whether its oplog may lack entries that it has acknowledged
+ * @param odd the members that comparisons have found to differ, as far as this one knows
  */
-public record Soundness(boolean storeDamaged, boolean logDamaged, boolean isStuck, boolean owes) {
+public record Soundness(
+    boolean storeDamaged, boolean logDamaged, boolean isStuck, boolean owes, List<String> odd) {
   public static Soundness of(NodeData data) {
     Oplog log = data.oplog();
     return new Soundness(
         data.damage().has(Damage.Kind.STORE),
         data.damage().has(Damage.Kind.OPLOG),
         data.condition().isStuck(),
-        log.isEmpty() || data.condition().promised().isAfter(log.last()));
+        log.isEmpty() || data.condition().promised().isAfter(log.last()),
+        data.condition().odd());
   }
 
   static Soundness read(Doc reply) {
@@ -30,7 +34,8 @@ public record Soundness(boolean storeDamaged, boolean logDamaged, boolean isStuc
         reply.get("storeDamaged").sameBytes(Value.TRUE),
         reply.get("logDamaged").sameBytes(Value.TRUE),
         reply.get("stuck").sameBytes(Value.TRUE),
-        reply.get("owes").sameBytes(Value.TRUE));
+        reply.get("owes").sameBytes(Value.TRUE),
+        reply.get("odd").isArray() ? reply.get("odd").doc().values(Value::string) : List.of());
   }
 
   public DocWriter addTo(DocWriter reply) {
@@ -38,7 +43,7 @@ public record Soundness(boolean storeDamaged, boolean logDamaged, boolean isStuc
     flag(reply, "logDamaged", logDamaged);
     flag(reply, "stuck", isStuck);
     flag(reply, "owes", owes);
-    return reply;
+    return odd.isEmpty() ? reply : reply.putTexts("odd", odd);
   }
 
   private static void flag(DocWriter reply, String name, boolean isSet) {

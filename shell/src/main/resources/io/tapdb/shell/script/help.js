@@ -93,6 +93,7 @@
         ['rs.reconfigForPSASet(INDEX, CONFIG)', 'the same in two steps, to add a voting member to a set with an arbiter'],
         ['rs.stepDown(SECONDS), rs.freeze(SECONDS)', 'primary steps down; member does not seek election'],
         ['rs.syncFrom(HOST)', 'sets the sync source'],
+        ['rs.resync(OPTIONS)', 'replaces the data of this member by a copy of another one'],
         ['rs.printReplicationInfo()', 'size and time range of the oplog'],
         ['rs.printSecondaryReplicationInfo()', 'replication lag of the secondaries'],
         ['rs.report()', 'collections, mirrors and sources, with their lag'],

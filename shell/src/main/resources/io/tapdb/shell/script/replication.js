@@ -161,6 +161,7 @@
       admin(tap.given({ replSetStepDown: seconds, secondaryCatchUpPeriodSecs: catchUpSeconds })),
     freeze: (seconds) => admin({ replSetFreeze: seconds }),
     syncFrom: (member) => admin({ replSetSyncFrom: member }),
+    resync: (options) => admin({ resync: 1, ...options }),
     secondaryOk: () => global.db.getMongo().setReadPref('primaryPreferred'),
     slaveOk: () => global.rs.secondaryOk(),
     printReplicationInfo: () => printReplicationInfo(global.db),

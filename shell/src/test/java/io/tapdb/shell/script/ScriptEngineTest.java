@@ -274,10 +274,11 @@ class ScriptEngineTest {
     assertThat(
             withNotes(
                 "rs.stepDown(); rs.stepDown(30, 5); rs.freeze(9); rs.syncFrom('b:1');"
-                    + "rs.initiate(); return write(notes);"))
+                    + "rs.resync({from: 'b:1'}); rs.initiate(); return write(notes);"))
         .isEqualTo(
             "[{\"replSetStepDown\":60},{\"replSetStepDown\":30,\"secondaryCatchUpPeriodSecs\":5},"
-                + "{\"replSetFreeze\":9},{\"replSetSyncFrom\":\"b:1\"},{\"replSetInitiate\":{}}]");
+                + "{\"replSetFreeze\":9},{\"replSetSyncFrom\":\"b:1\"},{\"resync\":1,\"from\":\"b:1\"},"
+                + "{\"replSetInitiate\":{}}]");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.DataPlane;
+import io.tapdb.replica.sync.ResyncSource;
 import java.util.List;
 
 /** The data plane of a member without data: every request completes at once. */
@@ -87,6 +88,11 @@ final class NoData implements DataPlane {
   @Override
   public void commitPointSeen(Position committed) {
     // nothing is
+  }
+
+  @Override
+  public void resync(ResyncSource source, AdminReply answer) {
+    answer.done("");
   }
 
   @Override

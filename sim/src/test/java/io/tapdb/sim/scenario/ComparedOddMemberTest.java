@@ -1,29 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.scenario;
 
+import static io.tapdb.sim.scenario.Comparing.C;
 import static io.tapdb.sim.scenario.Comparing.compare;
 import static io.tapdb.sim.scenario.Comparing.filled;
+import static io.tapdb.sim.scenario.Comparing.findings;
 import static io.tapdb.sim.scenario.Comparing.flush;
 import static io.tapdb.sim.scenario.Comparing.health;
 import static io.tapdb.sim.scenario.Comparing.insert;
+import static io.tapdb.sim.scenario.Comparing.makeOdd;
+import static io.tapdb.sim.scenario.Comparing.plant;
+import static io.tapdb.sim.scenario.Comparing.recopy;
 import static io.tapdb.sim.scenario.Comparing.secondary;
 import static io.tapdb.sim.scenario.Pending.at;
 import static io.tapdb.sim.scenario.Pending.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.engine.store.EntryCursor;
-import io.tapdb.engine.store.KeyRange;
-import io.tapdb.engine.store.StableSnapshot;
-import io.tapdb.engine.store.StableStore;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,44 +29,6 @@ import org.junit.jupiter.api.Test;
  * behind its oplog.
  */
 class ComparedOddMemberTest {
-  private static final Namespace C = new Namespace("test", "c");
-
-  private static void plant(
-      TestSet set,
-      TestMember member,
-      ToIntFunction<CollectionEntry> which,
-      int number,
-      UnaryOperator<byte[]> change)
-      throws IOException {
-    flush(set, member);
-    Engine engine = member.node().data().engine();
-    int table = which.applyAsInt(engine.listings().catalog(C).find(C));
-    StableStore store = engine.stableStore();
-    try (StableSnapshot state = store.snapshot();
-        EntryCursor entries = state.scan(table, KeyRange.ALL, false)) {
-      for (int i = 0; i <= number; i++) {
-        assertThat(entries.next()).isTrue();
-      }
-      store.flush(
-          new OneEntry(table, entries.key(), change.apply(entries.value())), store.flushed());
-    }
-    member.kill();
-    member.restart();
-    set.advance(5000);
-  }
-
-  private static byte[] flipped(byte[] document) {
-    byte[] changed = document.clone();
-    changed[changed.length - 3] ^= 1;
-    return changed;
-  }
-
-  private static List<Doc> findings(Doc health) {
-    return health.get("problems").doc().documents().stream()
-        .filter(each -> each.get("problem").string().equals("membersDiffer"))
-        .toList();
-  }
-
   /** Each as its index, its _id and who lacks it. */
   private static List<String> differences(Doc finding) {
     return finding.get("differences").doc().documents().stream()
@@ -82,17 +42,11 @@ class ComparedOddMemberTest {
         .toList();
   }
 
-  private static void recopy(TestSet set, TestMember member) {
-    member.wipe();
-    member.restart();
-    set.advance(20_000);
-  }
-
   @Test
   void aChangedDocumentIsNamedOnAllMembersUntilTheOddOneIsFoundEqual() throws IOException {
     try (TestSet set = filled(3, "")) {
       TestMember odd = secondary(set);
-      plant(set, odd, CollectionEntry::recordTable, 57, ComparedOddMemberTest::flipped);
+      makeOdd(set, odd);
       assertThat(compare(set).get("healthy").bool()).isFalse();
       assertThat(set.primary().events())
           .anyMatch(each -> each.id() == 7310920 && show(each.attributes(), "_id").equals("57"));
@@ -106,14 +60,16 @@ class ComparedOddMemberTest {
         assertThat(finding.get("text").string())
             .startsWith(odd + " differs from ")
             .contains("the document with _id 57 in test.c");
-        assertThat(finding.get("command").string()).contains(odd.toString());
+        assertThat(finding.get("command").string()).contains("{resync: 1}", odd.toString());
       }
       assertThat(odd.documents("test", "c").get(57)).contains("valud");
 
       odd.kill();
       set.advance(20_000);
       assertThat(findings(compare(set))).hasSize(1);
-      recopy(set, odd);
+      odd.restart();
+      set.advance(5000);
+      recopy(set, odd, "{resync: 1}");
       assertThat(compare(set).get("healthy").bool()).isTrue();
       assertThat(findings(health(odd))).isEmpty();
     }
@@ -155,7 +111,7 @@ class ComparedOddMemberTest {
           .hasSize(10)
           .contains("k 0 [" + odd + "]");
       assertThat(show(health, "warnings")).contains("after 10 differences");
-      recopy(set, odd);
+      recopy(set, odd, "{resync: 1}");
       assertThat(findings(compare(set))).isEmpty();
     }
   }
@@ -163,10 +119,10 @@ class ComparedOddMemberTest {
   @Test
   void ofTwoMembersNeitherIsCalledOdd() throws IOException {
     try (TestSet set = filled(3, "arbiterOnly: true")) {
-      plant(set, secondary(set), CollectionEntry::recordTable, 0, ComparedOddMemberTest::flipped);
+      makeOdd(set, secondary(set));
       Doc finding = findings(compare(set)).getFirst();
       assertThat(finding.has("host")).isFalse();
-      assertThat(finding.get("text").string()).contains("_id 0 in test.c", "No majority");
+      assertThat(finding.get("text").string()).contains("_id 57 in test.c", "No majority");
     }
   }
 

@@ -114,11 +114,9 @@ final class FreshMemberTest {
       set.until(() -> late.state() == MemberState.RECOVERING, 60_000);
       assertThat(late.ok("admin", "{replSetGetStatus: 1}").get("tooStale").bool()).isTrue();
       assertThat(late.messages())
-          .anyMatch(
-              line -> line.contains("too stale") && line.contains("empty its data directory"));
+          .anyMatch(line -> line.contains("too stale") && line.contains("run resync on it"));
       // the message is right
-      late.wipe();
-      late.restart();
+      late.ok("admin", "{resync: 1}");
       set.until(() -> late.state() == MemberState.SECONDARY, 60_000);
       assertThat(late.ok("admin", "{replSetGetStatus: 1}").has("tooStale")).isFalse();
     }

@@ -97,6 +97,7 @@ final class CommandEvents {
           new AuditEvent(name, copy(new DocWriter(), "global", "reason"));
       case "replSetInitiate" ->
           new AuditEvent("replSetReconfig", new DocWriter().put("new", first));
+      case "resync" -> new AuditEvent(name, copy(new DocWriter(), "from", "force"));
       case "rotateCertificates" -> new AuditEvent(name, copy(new DocWriter(), "message"));
       case "hello" ->
           command.get("client").isDocument() && command.get("client").length() <= MAX_METADATA_BYTES

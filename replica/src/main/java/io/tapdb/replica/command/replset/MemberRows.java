@@ -99,8 +99,7 @@ final class MemberRows {
   }
 
   private static String tooStale() {
-    return "too stale: no member still has the next oplog entries for this one; empty its data directory"
-        + " and start it again";
+    return "too stale: no member still has the next oplog entries for this one; run resync on it";
   }
 
   private void self(DocWriter into) {

@@ -57,12 +57,14 @@ class AuditTest {
       node.ok("admin", "{setQuerySettings: {find: 'a', $db: 'test'}, settings: {reject: true}}");
       node.ok("admin", "{removeQuerySettings: {find: 'a', $db: 'test'}}");
       node.ok("admin", "{setUserWriteBlockMode: 1, global: true}");
+      node.run("admin", "{resync: 1, from: 'a:1', force: true}");
       assertThat(lines(node))
           .endsWith(
               "cloneCollectionAsCapped 26 {ns: test.a, toCollection: b, size: 9}",
               "setQuerySettings 0 {query: {find: a, $db: test}, settings: {reject: true}}",
               "removeQuerySettings 0 {query: {find: a, $db: test}}",
-              "setUserWriteBlockMode 0 {global: true}");
+              "setUserWriteBlockMode 0 {global: true}",
+              "resync 76 {from: a:1, force: true}");
     }
   }
 

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.sim.scenario;
+package io.tapdb.sim.member;
 
 import io.tapdb.engine.store.StableStore;
 
-/** What a flush writes to change one entry; a null value removes it. */
-final class OneEntry implements StableStore.Entries {
+/** What a flush writes to plant a change of one entry; a null value removes it. */
+public final class OneEntry implements StableStore.Entries {
   private final int table;
   private final byte[] key;
   private final byte[] value;
   private int calls;
 
-  OneEntry(int table, byte[] key, byte[] value) {
+  public OneEntry(int table, byte[] key, byte[] value) {
     this.table = table;
     this.key = key;
     this.value = value;
