@@ -14,7 +14,8 @@ import java.util.List;
  *   <li>In a conjunction, what may fail comes after the conditions that cannot.
  *   <li>A negation moves down to the conditions on paths.
  *   <li>What is always true or always false, such as an empty {@code $in}, is folded away, and so
- *       is a list that has one arm left. A repeated condition stands once.
+ *       is a list that has one arm left. A repeated condition stands once, and {@code A or (A and
+ *       B)} is {@code A}, as is {@code A and (A or B)}.
  *   <li>An {@code $or} inside {@code $elemMatch} also stands outside it.
  * </ul>
  *
@@ -128,6 +129,7 @@ public final class NormalForm {
       }
       List<Filter> once = withoutRepeats(whole.children(), meter);
       decided |= once == null;
+      once = once == null ? null : withoutAbsorbed(once, meter);
       if (once != null && once.size() < whole.children().size()) {
         whole = all ? LogicalFilter.and(once, meter) : LogicalFilter.or(once, meter);
       }
@@ -176,6 +178,31 @@ public final class NormalForm {
       }
     }
     return once;
+  }
+
+  /** Leaves out each list that has all conditions of another part among its own. */
+  private static List<Filter> withoutAbsorbed(List<Filter> parts, WorkMeter meter) {
+    List<Filter> kept = new ArrayList<>(parts);
+    for (Filter part : parts) {
+      if ((part instanceof And || part instanceof Or)
+          && part.children().size() <= MAX_COMPARED
+          && kept.stream().anyMatch(other -> other != part && hasAll(part, other, meter))
+          && SearchFilters.of(part).isEmpty()) {
+        kept.removeIf(each -> each == part);
+      }
+    }
+    return kept;
+  }
+
+  private static boolean hasAll(Filter list, Filter other, WorkMeter meter) {
+    meter.pass(0);
+    for (Filter each : other.getClass() == list.getClass() ? other.children() : List.of(other)) {
+      PathFilter same = each instanceof PathFilter leaf ? like(leaf, list.children(), meter) : null;
+      if (same == null || same.isNegated() != ((PathFilter) each).isNegated()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static PathFilter like(PathFilter leaf, List<Filter> others, WorkMeter meter) {
