@@ -2,12 +2,14 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.engine.plan.Fetch;
+import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.SeriesMerge;
 import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.SortRows;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -68,6 +70,22 @@ public record Candidate(
 
   private static boolean mergesSeries(PlanNode step) {
     return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
+  }
+
+  /** Whether its {@link #rows} come from index keys alone. */
+  boolean findsByKeys() {
+    return hasOnlyKeys(rows);
+  }
+
+  private static boolean hasOnlyKeys(PlanNode step) {
+    for (PlanNode way : step.alternatives()) {
+      List<PlanNode> inputs = way.inputs();
+      boolean keys = inputs.isEmpty() ? way instanceof IndexScan : !(way instanceof Fetch);
+      if (!keys || !inputs.stream().allMatch(Candidate::hasOnlyKeys)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether it may end before it has found all matching documents. */

@@ -65,10 +65,13 @@ public final class PlanSelection {
   public QueryPlan toRun(Reader reader, boolean repeated) {
     if (known == null) {
       PlanTrial.Outcome best = remembered(reader);
-      return best.progress() == PlanTrial.Progress.FINISHED
-          ? QueryPlan.of(best.candidate())
-          : watched(
-              best.candidate(), Math.max(NEGLIGIBLE, best.examined() - best.results()), false);
+      Candidate winner = best.candidate();
+      if (best.progress() != PlanTrial.Progress.FINISHED) {
+        return watched(winner, Math.max(NEGLIGIBLE, best.examined() - best.results()), false);
+      }
+      return winner.ordered() || trial.ordered() == null
+          ? QueryPlan.of(winner)
+          : watched(winner, WatchedPlan.FINAL, false);
     }
     Candidate cached = candidates.get(known.rivals().indexOf(known.name()));
     long usual = known.wins() < TRUSTED ? 0 : PlanTrial.GROWTH * known.works();

@@ -76,6 +76,9 @@ final class PlanTrial {
   private final boolean anyOrdered;
   private final boolean readsDocuments;
 
+  /** The candidates that find their rows without documents; null until that is asked. */
+  private List<Candidate> ofKeys;
+
   /**
    * Prepares a trial.
    *
@@ -87,9 +90,25 @@ final class PlanTrial {
     this.readsDocuments = readsDocuments;
   }
 
-  /** How many of the rows that a plan has found every other plan has to find too. */
-  long neededOf(Candidate candidate, long rows) {
-    return anyOrdered ? Math.min(rows, candidate.window().wanted()) : rows;
+  /**
+   * For how many of the rows that a plan has found every other plan has to do as much.
+   *
+   * @param documents those that it has read for them
+   */
+  long neededOf(Candidate candidate, long rows, long documents) {
+    long needed = anyOrdered ? Math.min(rows, candidate.window().wanted()) : rows;
+    if (ofKeys == null) {
+      ofKeys = candidates.stream().filter(Candidate::findsByKeys).toList();
+    }
+    for (Candidate rival : documents < rows ? List.<Candidate>of() : ofKeys) {
+      needed = Math.min(needed, rival.fetchesLate() ? rival.window().returnedOf(rows) : 0);
+    }
+    return needed;
+  }
+
+  /** A plan that needs no sort, or null. */
+  Candidate ordered() {
+    return candidates.stream().filter(Candidate::ordered).findFirst().orElse(null);
   }
 
   /** Whether a plan's only rival has to read the whole collection. */
@@ -139,7 +158,8 @@ final class PlanTrial {
   List<Outcome> foresee(Reader reader) {
     List<Outcome> first = begin(reader, null);
     Outcome best = first.getFirst();
-    boolean wastes = best.examined() > neededOf(best.candidate(), best.results()) + 1;
+    long needed = neededOf(best.candidate(), best.results(), best.stage().docsExamined());
+    boolean wastes = best.examined() > needed + 1;
     long budget = GROWTH * FIRST_BUDGET;
     long last = wastes ? GROWTH * LAST_BUDGET : LAST_BUDGET;
     for (; best.progress() != Progress.FINISHED && budget <= last; budget *= GROWTH) {

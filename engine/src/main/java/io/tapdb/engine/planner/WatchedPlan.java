@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.RecordIdSet;
@@ -10,13 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the plan that was chosen among rivals, and watches it. A key that gives no result is waste.
- * When that has grown, the plans are tried again with the values of this query, and a better one
- * takes over; it leaves out the rows that have been returned. Opened only once.
+ * Runs the plan that was chosen among rivals, and watches it. A key that gives no result is waste,
+ * and so is a document that a rival would not read. When that has grown, the plans are tried again
+ * with the values of this query, and a better one takes over; it leaves out the rows that have been
+ * returned. Opened only once.
  */
 final class WatchedPlan implements PlanNode {
   /** After so many rows, to remember them costs more than a late change of plans is worth. */
   private static final int MAX_RETURNED = 100_000;
+
+  /** The waste of a plan that has finished this query in a trial: it is never doubted. */
+  static final long FINAL = Long.MAX_VALUE;
 
   private final PlanSelection selection;
   private final PlanTrial trial;
@@ -64,7 +70,7 @@ final class WatchedPlan implements PlanNode {
   private final class Watched extends Stage {
     private final Reader reader;
     private final RecordIdSet returned;
-    private boolean watching = true;
+    private boolean watching = tolerated != FINAL;
     private int snapshot;
 
     /** What the reader had examined when the current plan began. */
@@ -80,7 +86,9 @@ final class WatchedPlan implements PlanNode {
       this.reader = reader;
       this.returned = new RecordIdSet(memory(reader));
       this.examinedBefore = reader.examined();
-      reader.after(tolerated, this::look);
+      if (watching) {
+        reader.after(tolerated, this::look);
+      }
     }
 
     private void look() {
@@ -95,7 +103,7 @@ final class WatchedPlan implements PlanNode {
       }
       long spent = reader.examined() - examinedBefore;
       long found = input().returnedBy(current.rows());
-      long waste = spent - trial.neededOf(current, found);
+      long waste = spent - trial.neededOf(current, found, input().docsExamined());
       if (waste <= tolerated) {
         reader.after(Math.max(tolerated - waste, tolerated / 2), this::look);
         return;
@@ -134,8 +142,24 @@ final class WatchedPlan implements PlanNode {
           return found;
         } catch (OutOfWork stopped) {
           changePlan();
+        } catch (TapdbException failed) {
+          takeOrderedPlan(failed);
         }
       }
+    }
+
+    /** A trial counts keys, so it does not see that a sort is too large for its memory. */
+    private void takeOrderedPlan(TapdbException failed) {
+      if (failed.code() != ErrorCode.QUERY_EXCEEDED_MEMORY_LIMIT_NO_DISK_USE_ALLOWED
+          || current.ordered()
+          || trial.ordered() == null
+          || stats.advanced > 0
+          || !reader.isAsPlanned()) {
+        throw failed;
+      }
+      current = trial.ordered();
+      watching = false;
+      changePlan();
     }
 
     private void remember(Row row) {

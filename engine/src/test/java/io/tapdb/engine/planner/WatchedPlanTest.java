@@ -88,6 +88,30 @@ class WatchedPlanTest {
     assertThat(work.documents).isEqualTo(12);
   }
 
+  @Test
+  void aPlanThatReadsAllDocumentsGivesWayToOneThatSortsKeys() {
+    engine.createIndex("{key: {shop: 1, x: 1}}");
+    Function<Integer, FindRequest> page =
+        shop ->
+            TestEngine.query("{shop: " + shop + "}")
+                .withSort(Json.parse("{x: 1, _id: 1}"))
+                .withWindow(0, 10);
+    engine.createIndex("{key: {shop: 1, x: 1, _id: -1}}");
+    run(page.apply(7));
+    assertThat(run(page.apply(0)).documents).isEqualTo(10);
+  }
+
+  @Test
+  void aSortThatOutgrowsItsMemoryGivesWayToAnIndex() {
+    FindRequest.Options littleMemory = new FindRequest.Options(false, false, true, 1 << 10);
+    FindRequest request =
+        FindRequest.of(TestEngine.COLL, Json.parse("{state: 1}"), littleMemory)
+            .withSort(Json.parse("{a: -1}"));
+    for (int turn = 0; turn < 2; turn++) {
+      assertThat(engine.find(request)).hasSize(30).first().asString().contains("2900");
+    }
+  }
+
   private static List<Doc> batch(QueryCursor cursor, int size, Operation operation) {
     DocWriter batch = DocWriter.array();
     cursor.fill(batch, new QueryCursor.Batch(size, 1 << 24), operation);
