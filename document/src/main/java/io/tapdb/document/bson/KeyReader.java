@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Decodes the values of an index key, for covered queries.
@@ -14,6 +15,9 @@ import java.nio.charset.StandardCharsets;
  */
 public final class KeyReader {
   private static final int EXPONENT_BIAS = 0x4000;
+
+  /** A sign, a double, and the mark that nothing remains. */
+  private static final int EXACT_NUMBER_BYTES = 1 + Double.BYTES + 1;
 
   private final byte[] key;
   private final byte[] types;
@@ -35,6 +39,32 @@ public final class KeyReader {
   public Value next(boolean descending) {
     flip = descending ? 0xff : 0;
     return value(byteIn());
+  }
+
+  /**
+   * The next value of a key that cannot be restored as a whole. A number comes as an equal double.
+   *
+   * @return null if the key may not keep the value: a string, what may contain one, or a number
+   *     that no double equals
+   */
+  public Value nextIfKept(boolean descending) {
+    int start = at;
+    skip(descending);
+    byte lead = (byte) (key[start] ^ flip);
+    boolean number = lead == KeyBytes.NEGATIVE || lead == KeyBytes.POSITIVE;
+    if (number ? at - start != EXACT_NUMBER_BYTES : !isKept(lead)) {
+      return null;
+    }
+    byte[] asDouble = {KeyBytes.TYPE_DOUBLE};
+    return new KeyReader(Arrays.copyOfRange(key, start, at), asDouble).next(descending);
+  }
+
+  private static boolean isKept(byte lead) {
+    return switch (lead) {
+      case KeyBytes.NULL, KeyBytes.ZERO, KeyBytes.FALSE, KeyBytes.TRUE -> true;
+      case KeyBytes.BINARY, KeyBytes.OBJECT_ID, KeyBytes.DATE, KeyBytes.TIMESTAMP -> true;
+      default -> false;
+    };
   }
 
   /**

@@ -122,6 +122,16 @@ public final class Filters {
         : dependencies(filter).overlaps(path.text());
   }
 
+  /** Whether a filter may decide otherwise for equal numbers of different types. */
+  public static boolean tellsNumberTypes(Filter filter) {
+    if (filter instanceof PathFilter leaf) {
+      return leaf.test() instanceof TypeMatcher;
+    }
+    return (filter instanceof LogicalFilter || filter instanceof Not)
+        ? filter.children().stream().anyMatch(Filters::tellsNumberTypes)
+        : !(filter instanceof FieldComparison);
+  }
+
   /** The filter as a document. */
   public static Doc describe(Filter filter) {
     if (filter == Always.TRUE) {

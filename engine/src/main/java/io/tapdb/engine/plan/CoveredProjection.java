@@ -28,7 +28,7 @@ public final class CoveredProjection implements PlanNode {
    * @param keys returns keys of the index
    */
   public static CoveredProjection over(PlanNode keys, IndexEntry index, Dependencies needed) {
-    KeyDocuments documents = KeyDocuments.of(index, needed, path -> true);
+    KeyDocuments documents = KeyDocuments.of(index, needed, path -> true, true);
     return documents == null ? null : new CoveredProjection(keys, needed, documents);
   }
 
@@ -39,7 +39,7 @@ public final class CoveredProjection implements PlanNode {
 
   /** Whether the keys of an index have the values of these fields. */
   public static boolean canCover(IndexEntry index, Dependencies needed) {
-    return KeyDocuments.of(index, needed, path -> true) != null;
+    return KeyDocuments.of(index, needed, path -> true, true) != null;
   }
 
   @Override

@@ -28,9 +28,17 @@ final class KeyDocuments {
   /** Those of them in which null will not do for a missing field; both have the same key. */
   private final List<Integer> exact;
 
-  private KeyDocuments(IndexEntry index, List<Integer> used, Predicate<FieldPath> tellsNull) {
+  /** Whether a number needs its own type, which a key with a collated string or a decimal lacks. */
+  private final boolean tellsNumberTypes;
+
+  private KeyDocuments(
+      IndexEntry index,
+      List<Integer> used,
+      Predicate<FieldPath> tellsNull,
+      boolean tellsNumberTypes) {
     this.index = index;
     this.used = used;
+    this.tellsNumberTypes = tellsNumberTypes;
     this.exact = used.stream().filter(field -> tellsNull.test(path(field))).toList();
   }
 
@@ -38,8 +46,13 @@ final class KeyDocuments {
    * The builder for the needed fields; null if there are none, or the keys lack one.
    *
    * @param tellsNull whether the reader tells null from a missing field at a path
+   * @param tellsNumberTypes whether it tells equal numbers of different types apart
    */
-  static KeyDocuments of(IndexEntry index, Dependencies needed, Predicate<FieldPath> tellsNull) {
+  static KeyDocuments of(
+      IndexEntry index,
+      Dependencies needed,
+      Predicate<FieldPath> tellsNull,
+      boolean tellsNumberTypes) {
     if (needed.paths().isEmpty() || needed.paths().size() > index.fields().size()) {
       return null;
     }
@@ -53,12 +66,12 @@ final class KeyDocuments {
         used.add(i);
       }
     }
-    return missing.isEmpty() ? new KeyDocuments(index, used, tellsNull) : null;
+    return missing.isEmpty() ? new KeyDocuments(index, used, tellsNull, tellsNumberTypes) : null;
   }
 
   /** The builder for one multikey field, which holds the element of each key in an array. */
   static KeyDocuments ofElements(IndexEntry index, int field) {
-    return new KeyDocuments(index, List.of(field), path -> true);
+    return new KeyDocuments(index, List.of(field), path -> true, true);
   }
 
   /**
@@ -77,13 +90,17 @@ final class KeyDocuments {
   }
 
   private Doc fromKey(Row row) {
-    if (!KeyReader.canRestore(row.types)) {
-      return null;
-    }
+    boolean whole = KeyReader.canRestore(row.types);
     KeyReader reader = new KeyReader(row.key, row.types);
     Value[] values = new Value[used.getLast() + 1];
     for (int i = 0; i < values.length; i++) {
-      values[i] = reader.next(index.fields().get(i).descending());
+      boolean descending = index.fields().get(i).descending();
+      values[i] = whole ? reader.next(descending) : reader.nextIfKept(descending);
+    }
+    for (int field : whole ? List.<Integer>of() : used) {
+      if (values[field] == null || (tellsNumberTypes && values[field].isNumber())) {
+        return null;
+      }
     }
     for (int field : exact) {
       if (values[field].isNullish()) {

@@ -22,7 +22,8 @@ public final class KeyFilter {
         KeyDocuments.of(
             index,
             Filters.dependencies(filter),
-            path -> Filters.tellsNullFromMissing(filter, path));
+            path -> Filters.tellsNullFromMissing(filter, path),
+            Filters.tellsNumberTypes(filter));
     return documents == null ? null : new KeyFilter(filter, documents);
   }
 

@@ -50,7 +50,8 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
         if (!scan.index().collation().equals(collation)) {
           Dependencies needed = new Dependencies();
           pattern.parts().forEach(part -> needed.add(part.path().text()));
-          order.values.put(scan.index(), KeyDocuments.of(scan.index(), needed, path -> false));
+          order.values.put(
+              scan.index(), KeyDocuments.of(scan.index(), needed, path -> false, false));
         }
       }
       // the two ways to make a sort key give different bytes

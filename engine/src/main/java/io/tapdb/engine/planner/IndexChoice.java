@@ -8,6 +8,7 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Intervals;
+import io.tapdb.document.filter.Or;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.HashedKind;
@@ -157,7 +158,8 @@ final class IndexChoice {
 
   /**
    * Whether it can be expected to beat a scan of the collection. A negation only leaves some values
-   * out, and a range in arrays, or no bounds at all there, may have many keys of each document.
+   * out, and a range in arrays, or no bounds at all there, may have many keys of each document. The
+   * ranges of the branches of an {@code $or} may add up to all values.
    */
   boolean isNarrow() {
     for (int i = 0; i < index.fields().size() && index.isMultikey(); i++) {
@@ -170,7 +172,8 @@ final class IndexChoice {
         Intervals keys = bounds.fields().get(i);
         // a pattern neither narrows nor tests the keys of a collation
         boolean blind = !index.collation().isSimple() && !keys.isExact();
-        return (index.isMultikey(i) || blind)
+        boolean ofBranches = fields.of(i).stream().allMatch(each -> each.source() instanceof Or);
+        return (index.isMultikey(i) || blind || ofBranches)
             ? keys.arePoints()
             : !keys.areOpen() || ((index.sparse() || index.isPartial()) && !index.isMultikey());
       }

@@ -9,6 +9,7 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.PathFilter;
+import io.tapdb.document.filter.TypeBracket;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.WildcardKeys;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The ways to use a wildcard index. For each path with a suitable condition it serves as a compound
@@ -23,12 +25,28 @@ import java.util.Set;
  * admit those cannot use it; and for a document as a value only the keys of the paths below.
  */
 record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope) {
+  /** Each number in a path doubles the paths that its keys may have. */
+  private static final int MAX_PATHS = 16;
+
+  /**
+   * Bounds that prove no condition.
+   *
+   * @param values null if conditions bound them, or nothing does
+   * @param reason the conjunct that asks for these keys, or null
+   */
+  private record Given(Intervals paths, Intervals values, Filter reason) {}
+
   List<IndexChoice> all() {
     List<IndexChoice> choices = new ArrayList<>();
     Set<String> tried = new HashSet<>();
     for (Predicates.Predicate predicate : scope.predicates().all()) {
       FieldPath path = predicate.path();
-      if (choices.size() < scope.maxChoices() && isUsable(predicate) && tried.add(path.text())) {
+      if (choices.size() >= scope.maxChoices()) {
+        break;
+      }
+      if (mayHavePosition(path)) {
+        choices.addAll(byPosition(predicate, choices.size()));
+      } else if (isUsable(predicate) && tried.add(path.text())) {
         List<Predicates.Predicate> on = scope.conditionsFor(index, path);
         on.removeIf(each -> !isUsable(each) || admitsDocuments(each));
         choices.addAll(on.isEmpty() ? atOrBelow(path, predicate.source()) : at(path, on));
@@ -61,7 +79,7 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
 
   private boolean isUsable(Predicates.Predicate predicate) {
     FieldPath path = predicate.path();
-    if (!keys.covers(path) || mayHavePosition(path)) {
+    if (!keys.covers(path)) {
       return false;
     }
     Intervals allowed = predicate.keys(mayHaveArray(path));
@@ -88,13 +106,51 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
     return false;
   }
 
+  /**
+   * Each number in the path is a position, which the paths of keys leave out, or a name. If the
+   * element at a position is an array, that is the key, whatever follows in the path.
+   */
+  private List<IndexChoice> byPosition(Predicates.Predicate predicate, int number) {
+    Intervals values = predicate.keys(true);
+    if (values == null
+        || predicate.admitsMissing(values)
+        || values.overlap(BsonTypes.DOCUMENT)
+        || (values.dependsOnCollation() && !index.collation().equals(scope.spec().collation()))) {
+      return List.of();
+    }
+    FieldPath path = predicate.path();
+    List<String> ends = List.of(path.first());
+    List<String> all = new ArrayList<>();
+    for (String part : path.parts().subList(1, path.size())) {
+      List<String> shorter = FieldPath.arrayIndex(part) < 0 ? List.of() : ends;
+      all.addAll(shorter);
+      ends = Stream.concat(shorter.stream(), ends.stream().map(end -> end + "." + part)).toList();
+      scope.meter().pass((long) ends.size() * ends.getLast().length());
+      if (ends.size() > MAX_PATHS) {
+        return List.of();
+      }
+    }
+    all.addAll(ends);
+    if (!all.stream().map(FieldPath::of).allMatch(keys::covers)) {
+      return List.of();
+    }
+    Intervals paths =
+        Intervals.of(all.stream().map(Value::of).map(Interval::point).toList(), false);
+    Intervals arrays = Intervals.of(List.of(TypeBracket.of(BsonTypes.ARRAY)), false);
+    return choices(
+        path.text() + " " + number,
+        ofManyPaths(),
+        new Given(paths, Intervals.ofAny(List.of(values, arrays)), predicate.source()),
+        List.of());
+  }
+
   private List<IndexChoice> at(FieldPath path, List<Predicates.Predicate> conditions) {
     int value = keys.position() + 1;
     List<IndexField> fields = new ArrayList<>(index.fields());
     fields.set(value, new IndexField(path, fields.get(value).descending(), IndexField.Form.VALUE));
     Intervals paths = Intervals.of(List.of(Interval.point(Value.of(path.text()))), false);
     IndexEntry seen = index.seenAs(fields, mayHaveArray(path) ? 1L << value : 0);
-    return choices(path.text(), seen, paths, conditions, null);
+    return choices(path.text(), seen, new Given(paths, null, null), conditions);
   }
 
   private List<IndexChoice> atOrBelow(FieldPath path, Filter reason) {
@@ -105,23 +161,24 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
         text, Intervals.of(List.of(Interval.point(Value.of(text)), below), false), reason);
   }
 
-  /** Reads the keys of several paths, or of all, so that a document may have many. */
   private List<IndexChoice> anyValue(String name, Intervals paths, Filter reason) {
-    return choices(
-        name, index.seenAs(index.fields(), 3L << keys.position()), paths, List.of(), reason);
+    return choices(name, ofManyPaths(), new Given(paths, null, reason), List.of());
+  }
+
+  /** The index for a scan of several paths, or of all, in which a document may have many keys. */
+  private IndexEntry ofManyPaths() {
+    return index.seenAs(index.fields(), 3L << keys.position());
   }
 
   private List<IndexChoice> choices(
-      String name,
-      IndexEntry seen,
-      Intervals paths,
-      List<Predicates.Predicate> onValue,
-      Filter reason) {
+      String name, IndexEntry seen, Given given, List<Predicates.Predicate> onValue) {
     List<FieldBounds> all = List.of(new FieldBounds(seen, scope.spec().collation()));
     for (int i = 0; i < seen.fields().size(); i++) {
       FieldPath path = seen.fields().get(i).path();
       if (i == keys.position()) {
-        all = all.stream().map(each -> each.withGiven(paths, reason)).toList();
+        all = all.stream().map(each -> each.withGiven(given.paths(), given.reason())).toList();
+      } else if (i == keys.position() + 1 && given.values() != null) {
+        all = all.stream().map(each -> each.withGiven(given.values(), null)).toList();
       } else if (i == keys.position() + 1) {
         boolean flat = !WildcardKeys.mayNestArrays(index.multikey(), path);
         all = FieldBounds.extend(all, onValue, flat, scope.maxChoices());

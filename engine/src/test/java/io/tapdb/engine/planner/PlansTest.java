@@ -114,7 +114,8 @@ class PlansTest {
         {a: null} | COLLSCAN
         {a: {$ne: 1}} | COLLSCAN
         {d: {e: 1}} | COLLSCAN
-        {"tags.0": 1} | COLLSCAN
+        {"tags.0": 1} | FETCH < IXSCAN w
+        {"tags.0": null} | COLLSCAN
         """);
     assertThat(keys(query("{a: 5, t: 15}"))).isEqualTo(1);
     assertThat(keys(top(3, "{t: {$gte: 0}}", "{t: -1}"))).isEqualTo(3);

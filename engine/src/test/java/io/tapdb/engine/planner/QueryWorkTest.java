@@ -125,6 +125,30 @@ class QueryWorkTest {
   }
 
   @Test
+  void aWildcardIndexFindsPositionsInArrays() {
+    engine.insert("{_id: 800, tags: {'1': 'gold'}, items: [[{v: 7}]]}");
+    index("{'$**': 1}");
+    examines(
+        """
+        {"tags.1": "gold"} | 9 | 9 | 9
+        {"tags.0": "gold"} | 0 | 8 | 8
+        {"items.0.v": {$in: [7, 8]}} | 3 | 9 | 3
+        """);
+  }
+
+  @Test
+  void aKeyWithACollatedStringIsTestedByItsOtherValues() {
+    engine.insert("{_id: 800, name: 'x', at: {$numberDecimal: '400.00000000000000000001'}}");
+    index("{name: 1, at: 1}, collation: {locale: 'en'}");
+    examines(
+        """
+        {name: {$gt: "a"}, at: {$mod: [400, 0]}} | 3 | 801 | 3
+        {name: {$gt: "a"}, at: {$type: "int"}} | 800 | 801 | 801
+        """,
+        request -> request.withCollation(ENGLISH));
+  }
+
+  @Test
   void emptyListsAndListsOfOneArmAreFoldedAway() {
     index("{at: 1}");
     examines(
@@ -174,6 +198,13 @@ class QueryWorkTest {
   void aPatternScansTheCollectionRatherThanAnIndexWithACollation() {
     index("{name: 1}, collation: {locale: 'en'}");
     examines("{name: /^name123$/i} | 1 | 0 | 800");
+  }
+
+  @Test
+  void branchesThatAddUpToAllDocumentsScanTheCollection() {
+    index("{zone: 1}");
+    examines(
+        "{$or: [{zone: {$gte: 0}, x: {$gt: 2}}, {zone: 1, name: {$ne: 'x'}}]} | 600 | 0 | 800");
   }
 
   @Test

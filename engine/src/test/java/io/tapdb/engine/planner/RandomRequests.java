@@ -20,7 +20,7 @@ final class RandomRequests {
   static final String IGNORING_CASE = "{locale: 'en', strength: 2}";
 
   private static final List<String> PATHS =
-      List.of("a", "a", "b", "b", "c", "d.e", "d.f", "d", "d.0");
+      List.of("a", "a", "b", "b", "c", "d.e", "d.f", "d", "d.0", "d.0.e", "d.e.1");
 
   private final RandomGenerator random;
   private final Set<String> flat = new HashSet<>();
