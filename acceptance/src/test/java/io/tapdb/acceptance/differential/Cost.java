@@ -34,7 +34,9 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
     if (examined() > FACTOR * mongod.examined() + SLACK) {
       return Optional.of("keys");
     }
-    return sorts && !mongod.sorts && examined() > mongod.examined() + SLACK
+    // nor is a sort of keys that spares the documents, which cost more
+    boolean spares = examined() + documents <= mongod.examined() + mongod.documents;
+    return sorts && !mongod.sorts && examined() > mongod.examined() + SLACK && !spares
         ? Optional.of("sort")
         : Optional.empty();
   }

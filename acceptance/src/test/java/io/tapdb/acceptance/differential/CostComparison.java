@@ -33,6 +33,7 @@ final class CostComparison implements CostTolerance.Probe {
 
   private final ProfiledServer mongod;
   private final ProfiledServer tapdb;
+  private List<Workload.Index> indexes = List.of();
 
   CostComparison(ProfiledServer mongod, ProfiledServer tapdb) {
     this.mongod = mongod;
@@ -43,7 +44,7 @@ final class CostComparison implements CostTolerance.Probe {
   List<Workload.Index> load(Workload workload) {
     mongod.clear();
     tapdb.clear();
-    List<Workload.Index> indexes = workload.indexes().stream().filter(mongod::create).toList();
+    indexes = workload.indexes().stream().filter(mongod::create).toList();
     assertThat(indexes).allMatch(tapdb::create);
     mongod.fill(workload.shop());
     tapdb.fill(workload.shop());
@@ -160,6 +161,14 @@ final class CostComparison implements CostTolerance.Probe {
   @Override
   public long count(BsonDocument count) {
     return mongod.run(new Query(count).scanning()).getNumber("n").longValue();
+  }
+
+  @Override
+  public boolean hasCollation(List<String> fields) {
+    return indexes.stream()
+        .map(Workload.Index::definition)
+        .filter(index -> index.containsKey("collation"))
+        .anyMatch(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tapdb.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,11 @@ class CostJudgingTest {
     @Override
     public long count(BsonDocument count) {
       return matches;
+    }
+
+    @Override
+    public boolean hasCollation(List<String> fields) {
+      return false;
     }
 
     @Override
@@ -37,6 +43,7 @@ class CostJudgingTest {
     "900, 0, false, 900, 101, false, documents",
     "500, 500, false, 550, 550, true, none",
     "500, 500, false, 551, 550, true, sort",
+    "500, 500, false, 1400, 10, true, none",
     "500, 500, true, 900, 900, true, none"
   })
   void aCostMayBeTwiceAsHighAndAHundred(ArgumentsAccessor row) {

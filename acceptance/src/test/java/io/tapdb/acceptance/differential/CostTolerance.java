@@ -20,6 +20,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   interface Probe {
     long count(BsonDocument count);
 
+    /** Whether an index on these fields has a collation. */
+    boolean hasCollation(List<String> fields);
+
     boolean costsTooMuch(BsonDocument request);
 
     boolean costsTooMuchWithoutCache(BsonDocument request);
@@ -42,15 +45,12 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
               CostTolerance::sortsBySparse),
-          new CostTolerance(
-              "A wildcard index serves no path with a position", CostTolerance::usesPosition),
-          new CostTolerance("Different values can have the same hash", CostTolerance::jumpsByHash));
+          new CostTolerance("Different values can have the same key", CostTolerance::jumpsBlindly));
 
   /** The most keys that a document has in an index with an array. */
   private static final int MAX_ELEMENTS = 4;
 
   private static final Pattern OF_WILDCARD = Pattern.compile("\\$_path: 1, ([\\w.]+):");
-  private static final Pattern BY_POSITION = Pattern.compile("\\$_path: 1, [\\w.]+\\.\\d");
   private static final List<String> ARRAYS = List.of("tags", "scores", "items", "mixed");
 
   private static final Pattern INDEXED = Pattern.compile("([\\w.]+): -?1");
@@ -156,15 +156,15 @@ record CostTolerance(String quote, Predicate<Excess> test) {
             .anyMatch(stage -> stage.containsKey("$sort") && Values.text(stage).contains("items."));
   }
 
-  private static boolean usesPosition(Excess excess) {
-    return BY_POSITION.matcher(excess.mongod.plan()).find();
-  }
-
-  private static boolean jumpsByHash(Excess excess) {
+  /** MongoDB has jumped over equal hashes, or over strings that only the index takes for equal. */
+  private static boolean jumpsBlindly(Excess excess) {
     String plan = excess.mongod.plan();
+    BsonDocument request = excess.query.request();
+    List<String> fields = INDEXED.matcher(plan).results().map(found -> found.group(1)).toList();
     return plan.startsWith("DISTINCT_SCAN")
-        && excess.query.request().get("key") instanceof BsonString key
-        && plan.contains(key.getValue() + ": \"hashed\"");
+        && request.get("key") instanceof BsonString key
+        && (plan.contains(key.getValue() + ": \"hashed\"")
+            || (!request.containsKey("collation") && excess.probe.hasCollation(fields)));
   }
 
   private static boolean trustsInJoin(Excess excess) {
