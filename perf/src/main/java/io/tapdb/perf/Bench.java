@@ -5,6 +5,7 @@ import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.against.AgainstBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.catalog.CollectionsBenchmark;
+import io.tapdb.perf.checks.ChecksBenchmark;
 import io.tapdb.perf.console.ConsoleBenchmark;
 import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Option;
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
       DistanceBenchmark.class,
+      ChecksBenchmark.class,
       SerialBenchmark.class,
       LinkBenchmark.class,
       YcsbBenchmark.class,

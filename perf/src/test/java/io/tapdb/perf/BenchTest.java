@@ -74,6 +74,24 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void scrubsAndComparisonsAreSwitchedOnAndOff() throws IOException {
+    List<Document> findings =
+        run(
+            "checks",
+            "--trial",
+            "--documents=2000",
+            "--warm-up=0.2",
+            "--pairs=2",
+            "--seconds=0.3",
+            "--idle-pairs=1",
+            "--idle-seconds=0.5");
+    assertThat(findings)
+        .extracting(finding -> finding.getString("name"))
+        .containsExactly("loaded", "idle");
+  }
+
+  @Test
+  @Tag("soak")
   void timeSeriesAreLoadedWeighedAndQueried() throws IOException {
     assertThat(
             run(

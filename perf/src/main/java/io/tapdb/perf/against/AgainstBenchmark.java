@@ -38,11 +38,14 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "against",
-    description = "Compares this build with another one: YCSB, majority inserts and failover.",
+    description = "Compares this build with another one: YCSB, inserts, failover and copies.",
     mixinStandardHelpOptions = true)
 public final class AgainstBenchmark implements Callable<Integer> {
   private static final String THIS = "this";
   private static final String OTHER = "other";
+
+  /** Copies are verified, which those of earlier releases were not. */
+  private static final double MIN_SPEED_OF_COPIES = 0.85;
 
   @Option(names = "--launcher", required = true, description = "the other build's tapdb")
   private Path launcher;
@@ -78,8 +81,11 @@ public final class AgainstBenchmark implements Callable<Integer> {
   @Option(names = "--seconds", description = "length of a turn (default: 0.5)")
   private double seconds = 0.5;
 
-  @Option(names = "--rounds", description = "failovers of each build (default: 5)")
+  @Option(names = "--rounds", description = "failovers and copies of each build (default: 5)")
   private int rounds = 5;
+
+  @Option(names = "--documents", description = "of 4,096 bytes, to be copied (default: 208128)")
+  private int documents = 208_128;
 
   @Option(names = "--noise", description = "share of the speed that may be lost (default: 0.05)")
   private double noise = 0.05;
@@ -96,7 +102,9 @@ public final class AgainstBenchmark implements Callable<Integer> {
     /** Inserts with {@code w: majority} into a set of three. */
     INSERTS,
     /** The time without acknowledged writes when the primary is killed. */
-    FAILOVER
+    FAILOVER,
+    /** A backup and an initial sync of documents that hardly compress. */
+    COPIES
   }
 
   /** A measurement on a set of each build. */
@@ -123,6 +131,9 @@ public final class AgainstBenchmark implements Callable<Integer> {
     }
     if (parts.contains(Part.FAILOVER)) {
       onSets(this::failover);
+    }
+    if (parts.contains(Part.COPIES)) {
+      copies();
     }
     return report.conclude();
   }
@@ -204,6 +215,25 @@ public final class AgainstBenchmark implements Callable<Integer> {
     }
   }
 
+  private void copies() throws IOException, InterruptedException {
+    try (TemporaryDirectory directory = TemporaryDirectory.of("against");
+        CopiedSet ours = new CopiedSet(directory.path().resolve(THIS), NodeUnderTest.launcher());
+        CopiedSet theirs = new CopiedSet(directory.path().resolve(OTHER), other())) {
+      ours.load(documents);
+      theirs.load(documents);
+      compareCopies("backup", ours::backup, theirs::backup);
+      compareCopies("initial sync", ours::initialSync, theirs::initialSync);
+    }
+  }
+
+  /** The first round only warms up the sources. */
+  private void compareCopies(String name, Alternation.Turn ours, Alternation.Turn theirs)
+      throws IOException, InterruptedException {
+    both(ours, theirs).run(1);
+    Alternation millis = both(ours, theirs).run(rounds);
+    judge(name, millis, " ms", millis.ratio(OTHER, THIS), MIN_SPEED_OF_COPIES);
+  }
+
   /** In turns as well, so that neither build has had more idle time in which to compile. */
   private void warm(double span, Alternation.Turn ours, Alternation.Turn theirs)
       throws IOException, InterruptedException {
@@ -239,6 +269,10 @@ public final class AgainstBenchmark implements Callable<Integer> {
   }
 
   private void judge(String name, Alternation values, String unit, PairedRatio speed) {
+    judge(name, values, unit, speed, 1 - noise);
+  }
+
+  private void judge(String name, Alternation values, String unit, PairedRatio speed, double min) {
     report.line(
         String.format(
             Locale.ROOT,
@@ -255,6 +289,6 @@ public final class AgainstBenchmark implements Callable<Integer> {
             .append("value", values.median(THIS))
             .append("otherValue", values.median(OTHER))
             .append("unit", unit.strip()));
-    speed.judgeAtLeast(report.targets(), name + ", speed to the other build", 1 - noise);
+    speed.judgeAtLeast(report.targets(), name + ", speed to the other build", min);
   }
 }

@@ -16,7 +16,7 @@ import org.bson.types.Binary;
 /** Documents of 4,096 bytes, which either hardly compress or are all the same. */
 public final class Orders {
   public static final String DATABASE = "shop";
-  static final String COLLECTION = "ORDERS";
+  public static final String COLLECTION = "ORDERS";
 
   private static final int BYTES = 4096;
 

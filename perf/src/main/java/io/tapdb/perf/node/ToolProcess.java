@@ -32,7 +32,11 @@ public final class ToolProcess implements AutoCloseable {
    * Starts a tool through the launcher of the benchmarks, or else through that of this checkout.
    */
   public static ToolProcess start(Object... arguments) throws IOException {
-    List<String> command = NodeUnderTest.command(NodeUnderTest.launcher(), arguments[0].toString());
+    return startThrough(NodeUnderTest.launcher(), arguments);
+  }
+
+  private static ToolProcess startThrough(String launcher, Object... arguments) throws IOException {
+    List<String> command = NodeUnderTest.command(launcher, arguments[0].toString());
     Stream.of(arguments).skip(1).map(String::valueOf).forEach(command::add);
     return of(new ProcessBuilder(command));
   }
@@ -44,7 +48,13 @@ public final class ToolProcess implements AutoCloseable {
 
   /** Runs a tool to its end, which must be a success. */
   public static ToolProcess run(Object... arguments) throws IOException, InterruptedException {
-    ToolProcess tool = start(arguments);
+    return runThrough(NodeUnderTest.launcher(), arguments);
+  }
+
+  /** The same with the launcher of another build. */
+  public static ToolProcess runThrough(String launcher, Object... arguments)
+      throws IOException, InterruptedException {
+    ToolProcess tool = startThrough(launcher, arguments);
     if (!tool.process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
       tool.close();
     }

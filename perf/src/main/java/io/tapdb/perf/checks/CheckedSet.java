@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.perf.checks;
+
+import io.tapdb.perf.set.NodeCpu;
+import io.tapdb.perf.set.TestCluster;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.bson.Document;
+
+/** A set whose scrubs and comparisons run without a break, or not at all. */
+final class CheckedSet {
+  private final TestCluster set;
+  private final int primary;
+  private final List<NodeCpu> processes = new ArrayList<>();
+  private long comparedBefore;
+  private boolean checking;
+
+  /** The set must have {@link NodeCpu#withSteadyThreads steady threads}. */
+  CheckedSet(TestCluster set) throws IOException {
+    this.set = set;
+    this.primary = set.awaitPrimary();
+    for (int member = 0; member < set.size(); member++) {
+      processes.add(new NodeCpu(set.process(member).pid()));
+    }
+  }
+
+  /** A scrub goes on where it was; a comparison begins anew. Both keep their default rates. */
+  void check(boolean on) {
+    if (on == checking) {
+      return;
+    }
+    checking = on;
+    set.parameter("scrubIntervalSecs", on ? 1 : 0);
+    set.parameter("comparisonIntervalSecs", on ? 1 : 0);
+    comparedBefore +=
+        comparison().get("running", new Document()).get("entries", (Number) 0).longValue();
+    set.admin(primary, new Document("replSetCompare", on));
+  }
+
+  private Document comparison() {
+    return set.admin(primary, new Document("replSetHealth", 1)).get("comparison", Document.class);
+  }
+
+  /** The documents and keys of the comparisons that {@link #check} has cut short. */
+  long comparedEntries() {
+    return comparedBefore;
+  }
+
+  /** The bytes that the scrub of each member has read so far, on average. */
+  long scrubbedBytes() {
+    long sum = 0;
+    for (int member = 0; member < set.size(); member++) {
+      Document status = set.admin(member, new Document("serverStatus", 1));
+      sum += status.get("scrub", Document.class).get("bytesRead", Number.class).longValue();
+    }
+    return sum / set.size();
+  }
+
+  /** The CPU time of all members together, without that of their compilers. */
+  long cpuMillis() {
+    return processes.stream().mapToLong(each -> each.now().total()).sum();
+  }
+}
