@@ -14,11 +14,20 @@ import java.util.function.Predicate;
  * @param isSound whether a content agrees with its checksum
  */
 public record TwinFile(LogDisk disk, String name, Predicate<byte[]> isSound) {
-  private static final String SUFFIX = ".2";
+  /**
+   * Releases up to 0.7.0 change and delete a small file without its twin. But they delete all files
+   * with this ending when they start, so no outdated twin awaits the next upgrade.
+   */
+  private static final String SUFFIX = ".twin.log.new";
 
   /** The name of the twin of that file. */
   public static String twinOf(String name) {
     return name + SUFFIX;
+  }
+
+  /** Whether that is the name of a twin. */
+  public static boolean isTwin(String name) {
+    return name.endsWith(SUFFIX);
   }
 
   /** The content, which is damaged only if neither file is sound; null if both are missing. */

@@ -42,7 +42,7 @@ class GenerationTest {
     assertThat(sound).hasSize(16);
     disk.delete("GENERATION");
     assertThat(Generation.read(disk)).as("from the twin").isEqualTo(new Generation(2, 4711));
-    disk.delete("GENERATION.2");
+    disk.delete(TwinFile.twinOf("GENERATION"));
     for (int i = 0; i < sound.length; i++) {
       byte[] changed = sound.clone();
       changed[i] ^= 0x40;

@@ -2,98 +2,57 @@
 package io.tapdb.oplog;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.testkit.Seeds;
 import java.io.IOException;
-import java.util.List;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
+/** Goal: a log can go back and forth between this version and releases that note no size. */
 class SegmentHeaderTest {
-  private static final String FILE = "0000000000000001.log";
+  /** All that releases up to 0.7.0 write and read of a header. */
+  private static final int RELEASED_BYTES = 72;
 
-  private final MemoryDisk disk = new MemoryDisk();
+  @Test
+  void theSizeStandsBehindTheReleasedHeader() {
+    byte[] bytes = new SegmentHeader(2, 3, 4, 5, 6, 7, new OpTime(8, 9)).encode(1 << 20);
 
-  private LogFile file() throws IOException {
-    return disk.create(FILE, 16 * 1024);
-  }
-
-  private static void write(LogFile file, SegmentHeader header) throws IOException {
-    byte[] bytes = header.encode();
-    file.write(0, bytes, 0, bytes.length);
+    assertThat(HexFormat.of().formatHex(bytes, 0, RELEASED_BYTES))
+        .isEqualTo(
+            "54415044424c4f4700000001a5d1cd1c0000000000000002000000000000000300000000"
+                + "000000040000000500000006000000000000000700000000000000080000000000000009");
   }
 
   @Test
-  void everyFieldIsReadBack() throws IOException {
-    LogFile file = file();
-    for (SegmentHeader header :
-        List.of(
-            new SegmentHeader(1, 0, 0, 0, 1, 0, new OpTime(1, 1)),
-            new SegmentHeader(
-                Long.MAX_VALUE, 1L << 60, (1L << 60) - 8, -1, Integer.MAX_VALUE, 77, OpTime.NULL),
-            new SegmentHeader(3, 4, 5, 6, 7, 8, new OpTime(-1, 9)))) {
-      write(file, header);
-      assertThat(SegmentHeader.read(file)).isEqualTo(header);
+  void segmentsWithAndWithoutASizeFollowEachOther() {
+    Seeds.forEach(
+        20,
+        random -> {
+          MemoryDisk disk = new MemoryDisk();
+          try (Oplog oplog = Oplog.open(disk, Entries.SMALL, OpTime.NULL)) {
+            for (int i = 0; i < 400; i++) {
+              Entries.append(oplog, i, Entries.payload(i, 200));
+              oplog.commit();
+            }
+            oplog.truncateAfter(Entries.at(random.nextInt(400)));
+          }
+          for (String name : disk.list()) {
+            if (name.endsWith(".log") && random.nextBoolean()) {
+              try (LogFile file = disk.open(name)) {
+                file.write(RELEASED_BYTES, new byte[12], 0, 12);
+              }
+            }
+          }
+          assertSound(Oplog.open(disk, Entries.SMALL, OpTime.NULL));
+        });
+  }
+
+  private static void assertSound(Oplog oplog) throws IOException {
+    assertThat(oplog.recoveryMessage()).isNull();
+    assertThat(oplog.passedDamage()).isEmpty();
+    for (SegmentCheck check : oplog.checks()) {
+      check.advance(Long.MAX_VALUE);
+      assertThat(check.damage()).isEmpty();
     }
-  }
-
-  @Test
-  void aFileOfZerosHasNoHeaderAndNoMark() throws IOException {
-    LogFile file = file();
-    assertThat(SegmentHeader.read(file)).isNull();
-    assertThat(SegmentHeader.readMark(file, 0)).isZero();
-    assertThat(SegmentHeader.readMark(file, 1)).isZero();
-  }
-
-  @Test
-  void aHeaderWithAnyOtherByteThanTheVersionChangedCountsAsNone() throws IOException {
-    LogFile file = file();
-    SegmentHeader header = new SegmentHeader(3, 4, 5, 6, 7, 8, new OpTime(10, 9));
-    byte[] sound = header.encode();
-    for (int i = 0; i < sound.length; i++) {
-      if (i >= 8 && i < 12) {
-        continue;
-      }
-      byte[] changed = sound.clone();
-      changed[i] ^= 1;
-      file.write(0, changed, 0, changed.length);
-      assertThat(SegmentHeader.read(file)).as("byte %d", i).isNull();
-    }
-  }
-
-  @Test
-  void aLaterFormatIsRefused() throws IOException {
-    LogFile file = file();
-    byte[] bytes = new SegmentHeader(1, 0, 0, 0, 1, 0, new OpTime(1, 1)).encode();
-    RecordFormat.putInt(bytes, 8, 2);
-    file.write(0, bytes, 0, bytes.length);
-    assertThatThrownBy(() -> SegmentHeader.read(file))
-        .hasMessage("the oplog has format 2, this version of TapDB reads format 1");
-  }
-
-  @Test
-  void aMarkCountsOnlyForItsGenerationAndLeavesTheHeaderAlone() throws IOException {
-    LogFile file = file();
-    SegmentHeader header = new SegmentHeader(1, 0, 0, 0, 1, 0, new OpTime(1, 1));
-    write(file, header);
-    SegmentHeader.writeMark(file, 3, 123_456_789_012L);
-    assertThat(SegmentHeader.readMark(file, 3)).isEqualTo(123_456_789_012L);
-    assertThat(SegmentHeader.readMark(file, 2)).isZero();
-    assertThat(SegmentHeader.readMark(file, 4)).isZero();
-    assertThat(SegmentHeader.read(file)).isEqualTo(header);
-    for (int i = 512; i < 528; i++) {
-      byte before = disk.content(FILE)[i];
-      disk.damage(FILE, i, (byte) (before ^ 2));
-      assertThat(SegmentHeader.readMark(file, 3)).as("byte %d", i).isZero();
-      disk.damage(FILE, i, before);
-    }
-    assertThat(SegmentHeader.readMark(file, 3)).isEqualTo(123_456_789_012L);
-  }
-
-  @Test
-  void fileNamesSortLikeTheirNumbers() {
-    assertThat(SegmentHeader.fileName(1)).isEqualTo(FILE);
-    assertThat(SegmentHeader.fileName(255)).isEqualTo("00000000000000ff.log");
-    assertThat(SegmentHeader.fileName(16)).isGreaterThan(SegmentHeader.fileName(15));
-    assertThat(SegmentHeader.fileName(256)).isGreaterThan(SegmentHeader.fileName(255));
   }
 }

@@ -4,6 +4,7 @@ package io.tapdb.oplog.io;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.LogFile;
+import io.tapdb.oplog.TwinFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,7 +59,7 @@ public final class FileDisk implements LogDisk {
     this.sparse = sparse;
     this.directory = DurableDirectories.create(directory);
     for (String name : list()) {
-      if (name.endsWith(HALF_MADE)) {
+      if (name.endsWith(HALF_MADE) && !TwinFile.isTwin(name)) {
         Files.delete(directory.resolve(name));
       }
     }

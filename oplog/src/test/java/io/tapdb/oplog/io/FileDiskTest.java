@@ -12,6 +12,7 @@ import io.tapdb.oplog.LogFile;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.oplog.TwinFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,12 @@ class FileDiskTest extends LogDiskContract {
     Path log = Files.createDirectories(directory.resolve("log"));
     Files.write(log.resolve("0000000000000001.log.new"), new byte[100]);
     assertThat(disk().list()).isEmpty();
+  }
+
+  @Test
+  void aTwinIsNotTakenForSuchASegment() throws IOException {
+    disk().replace(TwinFile.twinOf("VOTE"), new byte[1]);
+    assertThat(disk().list()).containsExactly(TwinFile.twinOf("VOTE"));
   }
 
   @Test

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.MemoryDisk;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.TwinFile;
 import io.tapdb.replica.member.MemberFilesContract;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -39,7 +41,7 @@ class MemberFilesTest extends MemberFilesContract {
   @Test
   void aDamagedFileIsNamedAndNeverTakenForMissing() throws IOException {
     new MemberFiles(disk).store(new VoteRecord(9, 2));
-    disk.delete("VOTE.2");
+    disk.delete(TwinFile.twinOf("VOTE"));
     int length = disk.read("VOTE").length;
     for (int position = 0; position < length; position++) {
       byte before = disk.read("VOTE")[position];
@@ -57,7 +59,7 @@ class MemberFilesTest extends MemberFilesContract {
     files.store(new VoteRecord(9, 2));
     disk.damageSmallFile("VOTE", 9, (byte) 77);
     assertThat(files.mend()).containsExactly("VOTE");
-    disk.delete("VOTE.2");
+    disk.delete(TwinFile.twinOf("VOTE"));
     assertThat(files.mend()).isEmpty();
     disk.delete("VOTE");
     assertThat(files.vote()).isEqualTo(new VoteRecord(9, 2));
@@ -73,6 +75,36 @@ class MemberFilesTest extends MemberFilesContract {
     new MemberFiles(disk).mend();
     disk.delete("VOTE");
     assertThat(new MemberFiles(disk).vote()).isEqualTo(new VoteRecord(9, 2));
+  }
+
+  /** What releases up to 0.7.0 do to a directory when they start. */
+  private void startEarlierRelease() throws IOException {
+    for (String name : MemberFiles.NAMES) {
+      if (TwinFile.twinOf(name).endsWith(".log.new")) {
+        disk.delete(TwinFile.twinOf(name));
+      }
+    }
+  }
+
+  @Test
+  void anInitialSyncThatAnEarlierReleaseHasFinishedDoesNotComeBack() throws IOException {
+    new MemberFiles(disk).storeSync(new SyncMarker("a:1", OpTime.NULL, OpTime.NULL, 7));
+    startEarlierRelease();
+    disk.delete("SYNC");
+
+    assertThat(new MemberFiles(disk).mend()).isEmpty();
+    assertThat(new MemberFiles(disk).sync()).isNull();
+  }
+
+  @Test
+  void aDamagedVoteOfAnEarlierReleaseIsNotReplacedByTheOneBefore() throws IOException {
+    new MemberFiles(disk).store(new VoteRecord(8, 1));
+    startEarlierRelease();
+    disk.replace("VOTE", new byte[] {1, 2, 3, 4, 5});
+
+    assertThat(new MemberFiles(disk).mend()).isEmpty();
+    assertThatThrownBy(() -> new MemberFiles(disk).vote())
+        .isInstanceOf(MemberFileDamagedException.class);
   }
 
   @Test

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A copy of the file {@code FORMAT} with a checksum, which that file cannot have. Earlier releases
- * change {@code FORMAT} without it, so only a flipped bit or a cut counts as damage.
+ * A copy of the file {@code FORMAT} with a checksum, which that file cannot have. A crash or an
+ * operator may change {@code FORMAT} without it, so only a flipped bit or a cut counts as damage.
  */
 record FormatTwin(FileDisk disk) {
   private static final String NAME = TwinFile.twinOf(DirectoryFormat.FILE);

@@ -5,6 +5,7 @@ import io.tapdb.oplog.LogInspection;
 import io.tapdb.oplog.LogReport;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.TwinFile;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.DamageRecord;
 import io.tapdb.replica.sync.Soundness;
@@ -24,7 +25,7 @@ final class DamageFaults {
   private static final long SEARCH_MILLIS = 6000;
   private static final int HEADER_BYTES = 4096;
   private static final List<String> SMALL_FILES =
-      List.of("VOTE", "VOTE", "VOTE.2", "CONFIG", "PLACE", "GENERATION", "SYNC");
+      List.of("VOTE", "VOTE", TwinFile.twinOf("VOTE"), "CONFIG", "PLACE", "GENERATION", "SYNC");
 
   private final SimSet set;
   private final FaultInjector injector;
