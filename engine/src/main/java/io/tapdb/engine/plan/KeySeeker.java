@@ -16,7 +16,7 @@ import java.util.Map;
  * and finds the next key that can be within the bounds. It compares bytes, so it also serves keys
  * whose values cannot be read back. Belongs to one running scan.
  */
-final class KeySeeker {
+public final class KeySeeker {
   /** An encoded interval in its map, without its bytes. */
   private static final int ENTRY_BYTES = 128;
 
@@ -28,7 +28,8 @@ final class KeySeeker {
   /** The intervals that have been compared, by field and position; a list may have millions. */
   private final Map<Long, KeyRange> encoded = new HashMap<>();
 
-  KeySeeker(
+  /** Creates a seeker that holds what it has compared in that memory. */
+  public KeySeeker(
       IndexBounds bounds, List<IndexField> fields, boolean backward, QueryMemory.Part memory) {
     this.bounds = bounds;
     this.fields = fields;
@@ -37,7 +38,7 @@ final class KeySeeker {
   }
 
   /** The bound at which the scan goes on after a key outside the bounds; null for one inside. */
-  byte[] boundAfter(byte[] key, byte[] types) {
+  public byte[] boundAfter(byte[] key, byte[] types) {
     KeyReader values = new KeyReader(key, types);
     int start = 0;
     for (int field = 0; field < bounds.limited(); field++) {

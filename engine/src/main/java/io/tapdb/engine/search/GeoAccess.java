@@ -34,6 +34,11 @@ import java.util.stream.Stream;
  */
 public final class GeoAccess implements SpecialAccess {
   @Override
+  public boolean isRequiredBy(Filter filter) {
+    return SearchFilters.of(filter).near() != null;
+  }
+
+  @Override
   public List<Access> required(PlanningScope scope) {
     NearFilter near = SearchFilters.of(scope.spec().filter()).near();
     if (near == null) {

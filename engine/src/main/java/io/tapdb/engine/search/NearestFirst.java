@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.geo.Grid;
 import io.tapdb.document.geo.NearQuery;
+import io.tapdb.engine.plan.KeySeeker;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.RecordIdSet;
 import io.tapdb.engine.plan.Row;
@@ -16,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 /**
  * A running search by distance.
@@ -27,8 +28,14 @@ import java.util.function.LongConsumer;
  * thin as the data is dense, holds only that ring in memory, and reads no further than it is asked.
  */
 final class NearestFirst extends Stage {
-  /** A cell with more keys than this is split. */
+  /** A cell with more keys than this is split, and the keys that were seen of it are wasted. */
   private static final int FEW_KEYS = 16;
+
+  /** The same at first, when most cells are far too large and a few documents may be enough. */
+  private static final int FEWEST_KEYS = 2;
+
+  /** In between, it is this part of all keys that have been examined. */
+  private static final int EXAMINED_PER_WASTED = 32;
 
   /** Documents beyond this size in all are read again when it is their turn. */
   private static final int KEPT_BYTES = 1 << 20;
@@ -57,6 +64,10 @@ final class NearestFirst extends Stage {
   private final RecordIdSet seen;
   private boolean begun;
   private long keptBytes;
+
+  /** For how many values of the fields before the geospatial one each scan seeks. */
+  private int prefixes = 1;
+
   private double reached;
 
   NearestFirst(NearScan node, Reader reader) {
@@ -86,7 +97,12 @@ final class NearestFirst extends Stage {
 
   private void begin() {
     begun = true;
-    if (node.canSeek()) {
+    if (!node.canSeek()) {
+      KeyPrefixes leading = KeyPrefixes.before(node.field(), node.bounds(), reader);
+      stats.keysExamined += leading.examined();
+      prefixes = leading.count();
+    }
+    if (prefixes > 0) {
       cells.addAll(inRange(node.grid().roots()));
     } else {
       measureAll(node.bounds());
@@ -120,27 +136,39 @@ final class NearestFirst extends Stage {
 
   /** Measures the documents within the bounds, unless they have more than a few keys. */
   private boolean measureFew(FieldBounds bounds) {
-    FieldBounds leading = bounds.upTo(node.field());
-    List<Long> recordIds = new ArrayList<>();
-    boolean few = scan(leading, recordIds::add, FEW_KEYS);
-    if (few && !recordIds.isEmpty() && leading.boundedFields() < bounds.boundedFields()) {
-      measureAll(bounds);
-    } else if (few) {
-      recordIds.forEach(this::measureOnce);
+    long most =
+        Math.min(
+            (long) FEW_KEYS * prefixes, FEWEST_KEYS + stats.keysExamined / EXAMINED_PER_WASTED);
+    List<Long> outside = new ArrayList<>();
+    List<Long> inBounds = new ArrayList<>();
+    try (QueryMemory.Part memory = reader.memory().part(node.stage())) {
+      KeySeeker later = new KeySeeker(bounds.ranges(), node.index().fields(), false, memory);
+      Consumer<Row> note =
+          key ->
+              (later.boundAfter(key.key, key.types) == null ? inBounds : outside).add(key.recordId);
+      if (!scan(bounds.upTo(node.field()), note, most)) {
+        return false;
+      }
     }
-    return few;
+    // a scan returns one key of each document, but another may be within the later bounds
+    if (!outside.isEmpty() && reader.isMultikey(node.index())) {
+      measureAll(bounds);
+    } else {
+      inBounds.forEach(this::measureOnce);
+    }
+    return true;
   }
 
   private void measureAll(FieldBounds bounds) {
-    scan(bounds, this::measureOnce, Long.MAX_VALUE);
+    scan(bounds, key -> measureOnce(key.recordId), Long.MAX_VALUE);
   }
 
-  /** Passes on the records within the bounds; false if it stopped after the most keys. */
-  private boolean scan(FieldBounds bounds, LongConsumer records, long maxKeys) {
+  /** Passes on the keys within the bounds; false if it stopped at one too many. */
+  private boolean scan(FieldBounds bounds, Consumer<Row> receiver, long most) {
     try (Stage keys = bounds.scan().open(reader)) {
       Row key = new Row();
-      while (keys.keysExamined() <= maxKeys && keys.next(key)) {
-        records.accept(key.recordId);
+      for (long count = 0; count <= most && keys.next(key); count++) {
+        receiver.accept(key);
       }
       stats.keysExamined += keys.keysExamined();
       return keys.stats().atEnd;

@@ -8,6 +8,7 @@ import static io.tapdb.engine.search.Searches.assertRows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.geo.Globe;
 import io.tapdb.document.geo.Position;
@@ -20,6 +21,7 @@ import io.tapdb.engine.write.Transaction;
 import io.tapdb.testkit.Seeds;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -73,11 +75,48 @@ class GeoQueryTest {
     FindRequest nearest = TestEngine.query(NEAR).withWindow(0, 5);
     assertThat(db.examined(nearest, "nReturned")).isEqualTo(5);
     assertThat(db.examined(nearest, "totalDocsExamined")).isLessThan(100);
-    assertThat(db.examined(nearest, "totalKeysExamined")).isLessThan(1500);
+    assertThat(db.examined(nearest, "totalKeysExamined")).isLessThan(400);
     FindRequest circle =
         TestEngine.query("{g: {$geoWithin: {$centerSphere: [[0.3, 0], 0.001]}}, odd: 1}");
     assertThat(db.engine.plan(circle)).isEqualTo("FETCH < IXSCAN g_2dsphere_odd_1");
     assertThat(db.examined(circle, "totalDocsExamined")).isBetween(1, 40);
+  }
+
+  /** 2000 documents in rows of 50, with the fields that this gives to each number. */
+  private void fillGrid(IntFunction<String> fields) {
+    db.insert(
+        IntStream.range(0, 2000)
+            .mapToObj(
+                i ->
+                    "{_id: %d, g: [%s, %s], %s}"
+                        .formatted(i, 1 + i % 50 * 0.1, 1 + i / 50 * 0.1, fields.apply(i)))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void aRangeOfFewValuesBeforeThePlaceIsNotReadWhole() {
+    fillGrid(i -> "a: " + i % 7);
+    db.index("{g: '2dsphere'}");
+    String near = "{a: {$gt: 1}, g: {$nearSphere: [3.011, 3.037]}}";
+    FindRequest five = TestEngine.query(near).withWindow(0, 5);
+    List<Integer> expected = Searches.ids(db.find(five));
+    db.index("{a: 1, g: '2dsphere'}");
+    FindRequest hinted = five.withHint(Value.of(doc("{a: 1, g: '2dsphere'}")));
+    assertThat(Searches.ids(db.find(hinted))).isEqualTo(expected);
+    assertThat(db.examined(hinted, "totalDocsExamined")).isLessThan(50);
+    assertThat(db.examined(hinted, "totalKeysExamined")).isLessThan(500);
+    assertThat(db.examined(hinted.withWindow(0, 0), "totalKeysExamined")).isLessThan(4000);
+  }
+
+  @Test
+  void keysThatALaterFieldRejectsAreReadOnceUnlessItHasArrays() {
+    fillGrid(i -> "a: " + i);
+    db.index("{g: '2d', a: 1}");
+    FindRequest last = TestEngine.query("{a: 1999, g: {$near: [1, 1]}}");
+    assertThat(Searches.ids(db.find(last))).containsExactly(1999);
+    assertThat(db.examined(last, "totalKeysExamined")).isLessThan(4000);
+    db.insert("{_id: -1, g: [2, 2], a: [0, 1999]}");
+    assertThat(Searches.ids(db.find(last))).containsExactly(-1, 1999);
   }
 
   @Test
@@ -170,6 +209,20 @@ class GeoQueryTest {
         "[{$lookup: {from: 'c', as: 'n', let: {p: '$odd'}, pipeline: [{$geoNear: {near: '$$p',"
             + " distanceField: 'd'}}]}}]";
     failsWith(5860401, "a number", () -> db.aggregate(lookup));
+  }
+
+  @Test
+  void noHashTableTakesOverACostlySearchOfAJoin() {
+    fill(IntStream.range(0, 80).toArray());
+    db.index("{g: '2dsphere'}");
+    List<Doc> rows =
+        db.aggregate(
+            """
+            [{$limit: 8}, {$lookup: {from: 'c', as: 'm', localField: 'odd', foreignField: 'odd',
+               pipeline: [{$geoNear: {near: [90, 0], spherical: true, distanceField: 'd'}}]}},
+             {$match: {m: {$size: 40}, 'm.0._id': {$gte: 78}}}]
+            """);
+    assertThat(rows).hasSize(8);
   }
 
   @Test
