@@ -79,9 +79,21 @@ final class Conditionals implements Expression {
           QueryErrorCode.SWITCH_WITHOUT_BRANCHES, "$switch requires at least one branch.");
     }
     return new Conditionals(
-        conditions.toArray(new Expression[0]),
-        results.toArray(new Expression[0]),
-        values[1] == null ? null : parser.operand(values[1]));
+            conditions.toArray(new Expression[0]),
+            results.toArray(new Expression[0]),
+            values[1] == null ? null : parser.operand(values[1]))
+        .decided();
+  }
+
+  /** The branch that constant conditions choose, or else the whole. */
+  private Expression decided() {
+    for (int i = 0; i < conditions.length; i++) {
+      Value condition = conditions[i].constant();
+      if (condition == null || Truth.of(condition)) {
+        return condition == null ? this : results[i];
+      }
+    }
+    return otherwise == null ? this : otherwise;
   }
 
   @Override

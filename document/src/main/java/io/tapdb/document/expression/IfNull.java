@@ -21,6 +21,15 @@ final class IfNull implements Expression {
           QueryErrorCode.IF_NULL_OPERANDS,
           "$ifNull needs at least two arguments, had: " + operands.length);
     }
+    for (Expression operand : operands) {
+      Value constant = operand.constant();
+      if (constant == null) {
+        break;
+      }
+      if (!constant.isNullish()) {
+        return operand;
+      }
+    }
     return Call.folded(new IfNull(operands), operands, parser.context());
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
@@ -43,7 +44,7 @@ final class ExpressionParts {
   Filter of(Value expression) {
     meter.pass(0);
     if (!expression.isDocument()) {
-      return isVariable(expression) ? null : Always.of(Truth.of(expression));
+      return isVariable(expression) ? folded(expression) : Always.of(Truth.of(expression));
     }
     String operator = expression.doc().firstName();
     Value argument = operator == null ? Value.MISSING : expression.doc().get(operator);
@@ -55,8 +56,36 @@ final class ExpressionParts {
       case "$in" -> in(operands.get(0), operands.get(1), expression);
       case "$eq", "$ne", "$lt", "$lte", "$gt", "$gte" ->
           comparison(operator, operands.get(0), operands.get(1), expression);
-      default -> null;
+      case "$cond" -> chosen(argument);
+      case "$switch" -> chosen(argument.doc().get("branches").doc(), argument.doc().get("default"));
+      default -> folded(expression);
     };
+  }
+
+  /** The branch of a {@code $cond} that a constant condition chooses; null for any other. */
+  private Filter chosen(Value argument) {
+    boolean listed = argument.isArray();
+    Filter condition = folded(argument.doc().get(listed ? "0" : "if"));
+    if (condition == Always.TRUE) {
+      return partsOrWhole(argument.doc().get(listed ? "1" : "then"));
+    }
+    return condition == null ? null : partsOrWhole(argument.doc().get(listed ? "2" : "else"));
+  }
+
+  /** The same for a {@code $switch}. */
+  private Filter chosen(Doc branches, Value otherwise) {
+    for (Doc branch : branches.documents()) {
+      Filter condition = folded(branch.get("case"));
+      if (condition != Always.FALSE) {
+        return condition == null ? null : partsOrWhole(branch.get("then"));
+      }
+    }
+    return otherwise.isMissing() ? null : partsOrWhole(otherwise);
+  }
+
+  private Filter partsOrWhole(Value expression) {
+    Filter parts = of(expression);
+    return parts == null ? whole.apply(expression) : parts;
   }
 
   /** Whether an operand that is no document has to be evaluated. */
@@ -138,7 +167,7 @@ final class ExpressionParts {
     return new FieldComparison(field, values, expression);
   }
 
-  /** A comparison of variables of a join is the same for all documents. */
+  /** A test of only constants and variables is the same for all documents; null for another. */
   private Filter folded(Value expression) {
     Value constant = ExpressionParser.parse(expression, context).constant();
     return constant == null ? null : Always.of(Truth.of(constant));
@@ -171,7 +200,10 @@ final class ExpressionParts {
   /** A constant in an array of the document is a key of that field; the reverse does not hold. */
   private Filter contained(Value element, Value array, Value expression) {
     FieldComparison.Field field = field(withoutEmptyDefault(array));
-    Value wanted = field == null ? null : ExpressionParser.parse(element, context).constant();
+    if (field == null) {
+      return folded(expression);
+    }
+    Value wanted = ExpressionParser.parse(element, context).constant();
     if (wanted == null || wanted.isNullish() || wanted.isArray()) {
       return null;
     }
