@@ -6,6 +6,7 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -103,6 +104,12 @@ record Densify(
     needed.add(field.text());
     partitionBy.forEach(part -> needed.add(part.path().first()));
     return false;
+  }
+
+  @Override
+  public boolean leavesOrder(SortPattern wanted, WorkMeter meter) {
+    Doc byField = new DocWriter().put(field.text(), 1).build();
+    return partitionBy.isEmpty() && Value.of(wanted.describe()).sameBytes(Value.of(byField));
   }
 
   @Override

@@ -120,6 +120,12 @@ final class Facet implements Stage {
   }
 
   @Override
+  public boolean addNeededValues(Dependencies needed) {
+    pipelines.values().forEach(pipeline -> needed.addAll(pipeline.neededValues()));
+    return true;
+  }
+
+  @Override
   public Doc describe() {
     return new DocWriter().put("$facet", specification).build();
   }

@@ -148,6 +148,11 @@ final class GraphLookup implements Stage {
   }
 
   @Override
+  public List<String> replacedFields() {
+    return as.isLast() ? List.of(as.first()) : List.of();
+  }
+
+  @Override
   public Doc describe() {
     return new DocWriter().put("$graphLookup", specification).build();
   }

@@ -32,8 +32,10 @@ final class GroupNeeds {
   /**
    * Which one row of each group gives the same result as all; null unless the key is one field and
    * the same row decides all accumulators.
+   *
+   * @param inputOrder null if the rows are not sorted
    */
-  static OnePerValue onePerValue(Group group) {
+  static OnePerValue onePerValue(Group group, SortPattern inputOrder) {
     // also in an object of one field, a missing value counts as null
     List<Value> key = SeriesGroup.partsOf(group.specification().doc().get("_id"));
     FieldPath path = key.size() == 1 ? FieldRenames.pathOf(key.getFirst()) : null;
@@ -48,7 +50,10 @@ final class GroupNeeds {
       }
       common = end;
     }
-    if (common == null || common.sortBy().isEmpty()) {
+    Doc given = inputOrder == null ? Doc.EMPTY : inputOrder.describe().without(path.text());
+    if (common == null
+        || common.sortBy().isEmpty()
+        || common.isSame(new End(common.pick(), given))) {
       return new OnePerValue(path, common == null ? OnePerValue.Pick.FIRST : common.pick());
     }
     return new OnePerValue(

@@ -2,7 +2,6 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.WorkMeter;
-import io.tapdb.document.bson.Value;
 import java.util.List;
 
 /**
@@ -18,8 +17,6 @@ final class LastSortWins implements RewriteRule {
     if (sort.limit() == 0) {
       return List.of(next);
     }
-    boolean same =
-        Value.of(sort.pattern().describe()).sameBytes(Value.of(next.pattern().describe()));
-    return same ? List.of(next.limited(sort.limit())) : null;
+    return sort.hasPattern(next.pattern()) ? List.of(next.limited(sort.limit())) : null;
   }
 }

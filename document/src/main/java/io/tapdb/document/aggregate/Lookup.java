@@ -232,6 +232,11 @@ final class Lookup implements Stage {
   }
 
   @Override
+  public List<String> replacedFields() {
+    return arguments.as().isLast() ? List.of(arguments.as().first()) : List.of();
+  }
+
+  @Override
   public Doc describe() {
     return new DocWriter().put("$lookup", arguments.specification()).build();
   }

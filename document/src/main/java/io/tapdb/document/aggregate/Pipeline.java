@@ -9,12 +9,15 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseCost;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A parsed pipeline. Immutable and reusable. */
 public final class Pipeline {
@@ -203,6 +206,28 @@ public final class Pipeline {
     }
     needed.addWhole();
     return needed;
+  }
+
+  /**
+   * The same without the fields that stages replace before any reads them. Such a field of the
+   * input decides only where the new one stands among the others.
+   */
+  Dependencies neededValues() {
+    Dependencies all = dependencies();
+    Dependencies needed = new Dependencies();
+    Set<String> replaced = new HashSet<>();
+    for (Stage stage : all.isWhole() ? List.<Stage>of() : stages) {
+      Dependencies read = new Dependencies();
+      boolean isLast = stage.addNeededValues(read);
+      read.paths().stream()
+          .filter(path -> !replaced.contains(FieldPath.of(path).first()))
+          .forEach(needed::add);
+      if (isLast) {
+        return needed;
+      }
+      replaced.addAll(stage.replacedFields());
+    }
+    return all;
   }
 
   /** Metadata outlasts the stages that replace all fields. */

@@ -14,6 +14,7 @@ final class PipelineOptimizer {
       List.of(
           new MergeNeighbors(),
           new LastSortWins(),
+          new AlreadySorted(),
           new MatchFirst(),
           new MatchIntoJoin(),
           new MatchIntoUnion(),

@@ -146,6 +146,11 @@ record ProjectionStage(String name, Value specification, Projection projection) 
   }
 
   @Override
+  public List<String> replacedFields() {
+    return projection.computedFields();
+  }
+
+  @Override
   public Doc describe() {
     return new DocWriter().put(name, specification).build();
   }

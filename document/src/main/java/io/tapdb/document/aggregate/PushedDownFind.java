@@ -2,7 +2,6 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.WorkMeter;
-import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
@@ -26,6 +25,8 @@ import java.util.function.Predicate;
  */
 public record PushedDownFind(
     Filter filter, SortPattern sort, long skip, long limit, Dependencies needed, Pipeline rest) {
+
+  private static final int FIRST_BATCH = 101;
 
   static PushedDownFind of(List<Stage> arranged) {
     List<Stage> stages = metadataAfterFind(arranged);
@@ -55,22 +56,31 @@ public record PushedDownFind(
       }
     }
     Pipeline rest = Pipeline.of(stages.subList(at, stages.size()));
-    return new PushedDownFind(filter, sort, skip, limit, rest.dependencies(), rest);
+    return new PushedDownFind(filter, sort, skip, limit, rest.neededValues(), rest);
   }
 
   /**
    * The same with a later sort as its own, where that may save work.
    *
-   * @param indexed whether an index of the collection may give the order of that path
+   * @param ordered whether a find has a plan that gives its order without sorting
    */
-  public PushedDownFind withIndexOrder(Predicate<FieldPath> indexed, WorkMeter meter) {
-    return SortIntoFind.apply(this, indexed, meter);
+  public PushedDownFind withIndexOrder(Predicate<PushedDownFind> ordered, WorkMeter meter) {
+    return SortIntoFind.apply(this, ordered, meter);
   }
 
   /** The size of the sample that is all that is needed of the collection; 0 if there is none. */
   public long sampleSize() {
     boolean whole = sort == null && takesAll() && filter == Always.TRUE;
     return whole && next() instanceof Sample sample ? sample.size() : 0;
+  }
+
+  /**
+   * How many of the sorted documents are likely to be enough for a later limit; 0 if there is none.
+   * The stages before it may drop rows, so it is never less than a first batch.
+   */
+  public long expectedRows() {
+    long later = sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
+    return later == 0 ? 0 : Math.max(later, FIRST_BATCH);
   }
 
   /** Whether every document that matches goes to the remaining stages. */
@@ -80,7 +90,7 @@ public record PushedDownFind(
 
   /** Which of the documents found are enough for the remaining stages; null if all are needed. */
   public OnePerValue onePerValue() {
-    return takesAll() && next() instanceof Group group ? GroupNeeds.onePerValue(group) : null;
+    return takesAll() && next() instanceof Group group ? GroupNeeds.onePerValue(group, sort) : null;
   }
 
   /**

@@ -6,6 +6,7 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -37,6 +38,10 @@ final class SetWindowFields implements Stage {
   private final Doc description;
   private final Expression partitionBy;
   private final SortPattern sortBy;
+
+  /** The order of the input: by partition, and within each. */
+  private final Doc inputOrder;
+
   private final Collation collation;
   private final List<FieldPath> paths = new ArrayList<>();
   private final List<WindowFunction> functions = new ArrayList<>();
@@ -48,6 +53,7 @@ final class SetWindowFields implements Stage {
     this.partitionBy = ExpressionParser.parse(key, context);
     this.collation = context.collation();
     this.sortBy = order.isMissing() ? null : SortPattern.parseOrEmpty(order.doc(), collation);
+    this.inputOrder = inputOrder(keyPath, order);
     Dependencies written = new Dependencies();
     FieldCursor field = output.doc().fields();
     while (field.next()) {
@@ -114,7 +120,13 @@ final class SetWindowFields implements Stage {
 
   private static List<Stage> sorted(
       String keyPath, Value order, Value output, PipelineContext context) {
-    Stage stage = new SetWindowFields(keyPath, order, output, context.expressions());
+    SetWindowFields stage = new SetWindowFields(keyPath, order, output, context.expressions());
+    return stage.inputOrder.isEmpty()
+        ? List.of(stage)
+        : List.of(new Sort(SortPattern.parse(stage.inputOrder, stage.collation), 0), stage);
+  }
+
+  private static Doc inputOrder(String keyPath, Value order) {
     DocWriter writer = new DocWriter();
     if (keyPath != null) {
       writer.put(keyPath, 1);
@@ -122,11 +134,22 @@ final class SetWindowFields implements Stage {
     if (!order.isMissing()) {
       writer.copyAllBut(order.doc(), keyPath);
     }
-    Doc pattern = writer.build();
-    return pattern.isEmpty()
-        ? List.of(stage)
-        : List.of(
-            new Sort(SortPattern.parse(pattern, context.expressions().collation()), 0), stage);
+    return writer.build();
+  }
+
+  @Override
+  public boolean leavesOrder(SortPattern wanted, WorkMeter meter) {
+    List<SortPattern.Part> given = SortPattern.parseOrEmpty(inputOrder, collation).parts();
+    boolean leaves = !wanted.readsMetadata() && wanted.parts().size() <= given.size();
+    for (int i = 0; leaves && i < wanted.parts().size(); i++) {
+      FieldPath path = wanted.parts().get(i).path();
+      meter.count(paths.size());
+      leaves =
+          path.text().equals(given.get(i).path().text())
+              && wanted.parts().get(i).descending() == given.get(i).descending()
+              && paths.stream().noneMatch(set -> set.first().equals(path.first()));
+    }
+    return leaves;
   }
 
   @Override
@@ -163,6 +186,11 @@ final class SetWindowFields implements Stage {
     // the result of setting a nested field depends on the arrays above it
     paths.stream().filter(path -> !path.isLast()).forEach(path -> needed.add(path.first()));
     return false;
+  }
+
+  @Override
+  public List<String> replacedFields() {
+    return paths.stream().filter(FieldPath::isLast).map(FieldPath::first).toList();
   }
 
   @Override

@@ -31,6 +31,10 @@ record Sort(SortPattern pattern, long limit) implements Stage {
     return new Sort(pattern, limit == 0 ? count : Math.min(limit, count));
   }
 
+  boolean hasPattern(SortPattern other) {
+    return Value.of(pattern.describe()).sameBytes(Value.of(other.describe()));
+  }
+
   /** Whether the rows have the same sort keys before that stage as after it. */
   boolean isSameBefore(Stage stage) {
     // a projection of a.b drops the scalars from an array in a, which count as null in a sort

@@ -2,7 +2,6 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.WorkMeter;
-import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
@@ -12,9 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Makes a sort part of the find, past stages that handle each row by itself, if an index may give
- * the order. Unlike a {@link RewriteRule} it depends on the collection: a sort in memory does
- * better where it stands, with its limit and with projected rows.
+ * Makes a sort part of the find, past stages that handle each row by itself, if an index gives the
+ * order. Unlike a {@link RewriteRule} it depends on the collection: a sort in memory does better
+ * where it stands, with its limit and with projected rows.
  */
 final class SortIntoFind {
   private SortIntoFind() {}
@@ -22,21 +21,23 @@ final class SortIntoFind {
   /**
    * The find with the sort; the same one if none can move, or should.
    *
-   * @param indexed whether an index may give the order of that path
+   * @param ordered whether a find has a plan that gives its order without sorting
    */
-  static PushedDownFind apply(PushedDownFind find, Predicate<FieldPath> indexed, WorkMeter meter) {
+  static PushedDownFind apply(
+      PushedDownFind find, Predicate<PushedDownFind> ordered, WorkMeter meter) {
     List<Stage> stages = find.rest().stages();
     int at = endOfRowStages(stages, 0);
-    if (find.sort() != null
-        || !find.takesAll()
+    if (!find.takesAll()
         || at == stages.size()
-        || !(stages.get(at) instanceof Sort sort)) {
+        || !(stages.get(at) instanceof Sort sort)
+        || (find.sort() != null && !sort.hasPattern(find.sort()))) {
       return find;
     }
     List<Stage> passed = stages.subList(0, at);
     if (!passed.stream().allMatch(sort::isSameBefore)
-        || !indexed.test(sort.pattern().parts().getFirst().path())
-        || !(endsEarly(stages, at) || isWorthAll(find.filter(), passed, sort))) {
+        || !(sort.limit() > 0
+            || laterLimit(stages, at + 1) > 0
+            || isWorthAll(find.filter(), passed, sort))) {
       return find;
     }
     List<Stage> rest = new ArrayList<>(stages);
@@ -46,7 +47,8 @@ final class SortIntoFind {
       rest.remove(at);
     }
     rest.addAll(0, List.of(new Match(find.filter()), new Sort(sort.pattern(), 0)));
-    return PushedDownFind.of(PipelineOptimizer.arrange(rest, meter));
+    PushedDownFind sorted = PushedDownFind.of(PipelineOptimizer.arrange(rest, meter));
+    return ordered.test(sorted) ? sorted : find;
   }
 
   private static int endOfRowStages(List<Stage> stages, int from) {
@@ -66,11 +68,25 @@ final class SortIntoFind {
         || stage instanceof GraphLookup;
   }
 
-  /** Whether only the first rows of the sort at that place are needed. */
-  private static boolean endsEarly(List<Stage> stages, int sort) {
-    int end = endOfRowStages(stages, sort + 1);
-    return ((Sort) stages.get(sort)).limit() > 0
-        || (end < stages.size() && stages.get(end) instanceof Limit);
+  /**
+   * The first limit from that place on; 0 if there is none, or a stage before it reads all rows.
+   */
+  static long laterLimit(List<Stage> stages, int from) {
+    for (Stage stage : stages.subList(from, stages.size())) {
+      if (!handlesEachRow(stage) && !streams(stage)) {
+        return stage instanceof Limit limit ? limit.count() : 0;
+      }
+    }
+    return 0;
+  }
+
+  private static boolean streams(Stage stage) {
+    return stage instanceof Skip
+        || stage instanceof ReplaceRoot
+        || stage instanceof Redact
+        || stage instanceof SetWindowFields
+        || stage instanceof Densify
+        || stage instanceof UnionWith;
   }
 
   /**

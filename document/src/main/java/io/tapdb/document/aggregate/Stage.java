@@ -8,6 +8,8 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.PathFilter;
+import io.tapdb.document.sort.SortPattern;
+import java.util.List;
 
 /**
  * A parsed stage of a pipeline. Immutable; all state is in the rows that {@link #apply} returns.
@@ -27,6 +29,21 @@ public interface Stage {
    *     of the input
    */
   boolean addDependencies(Dependencies needed);
+
+  /** The same without the fields that its own pipelines replace before they read them. */
+  default boolean addNeededValues(Dependencies needed) {
+    return addDependencies(needed);
+  }
+
+  /** The top-level fields that it sets or removes in every row, whatever they held. */
+  default List<String> replacedFields() {
+    return List.of();
+  }
+
+  /** Whether its results come in that order, because a sort before it is part of it. */
+  default boolean leavesOrder(SortPattern wanted, WorkMeter meter) {
+    return false;
+  }
 
   /** Whether the stage leaves the value at this path unchanged in every row and adds no rows. */
   default boolean keeps(String path) {

@@ -10,6 +10,7 @@ import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import java.util.List;
 
 /**
  * A {@code $lookup} and the {@code $unwind} of its result as one stage. The array is never built,
@@ -76,6 +77,11 @@ record UnwoundLookup(Lookup lookup, Unwind unwind, Filter wanted) implements Sta
   @Override
   public boolean keeps(String path) {
     return lookup.keeps(path) && unwind.keeps(path);
+  }
+
+  @Override
+  public List<String> replacedFields() {
+    return lookup.replacedFields();
   }
 
   @Override

@@ -105,6 +105,11 @@ public final class Projection {
     return needed;
   }
 
+  /** The top-level fields whose whole values are computed. */
+  public List<String> computedFields() {
+    return root.computedFields();
+  }
+
   /** Whether the projection leaves the value at this path unchanged. */
   public boolean keeps(String path) {
     FieldPath kept = FieldPath.of(path);

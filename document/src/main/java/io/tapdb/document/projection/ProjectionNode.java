@@ -255,6 +255,12 @@ final class ProjectionNode implements ProjectionItem {
     }
   }
 
+  List<String> computedFields() {
+    return children.keySet().stream()
+        .filter(name -> children.get(name) instanceof Computed)
+        .toList();
+  }
+
   boolean keeps(FieldPath path) {
     ProjectionItem item = children.get(path.first());
     if (item == null) {

@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.QueryFixture;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the optimizer moves, and that the stages give the same rows as when run one by one. */
@@ -73,11 +76,29 @@ class PipelineOptimizerTest {
           assertThat(run(whole, input).toString())
               .as("%s over %s", stages, input)
               .isEqualTo(expected.toString());
-          PushedDownFind find = whole.findPart().withIndexOrder(path -> true, WorkMeter.NONE);
+          PushedDownFind find = whole.findPart().withIndexOrder(sorted -> true, WorkMeter.NONE);
           assertThat(run(find.rest(), run(asStages(find), input)).toString())
               .as("%s as a find over %s", stages, input)
               .isEqualTo(expected.toString());
+          List<Doc> needed = new ArrayList<>(run(asStages(find), input));
+          needed.replaceAll(row -> fields(row, find.needed()::overlaps));
+          assertThat(inOrderOfNames(run(find.rest(), needed)))
+              .as("%s with only %s of %s", stages, find.needed(), input)
+              .isEqualTo(inOrderOfNames(expected));
         });
+  }
+
+  private static String inOrderOfNames(List<Doc> rows) {
+    return rows.stream().map(row -> fields(row, name -> true)).toList().toString();
+  }
+
+  /** Some of the fields that random stages have, ordered by name. */
+  private static Doc fields(Doc row, Predicate<String> wanted) {
+    DocWriter writer = new DocWriter();
+    Stream.of("_id", "a", "b", "j", "x")
+        .filter(wanted)
+        .forEach(name -> writer.put(name, row.get(name)));
+    return writer.build();
   }
 
   private static Pipeline asStages(PushedDownFind find) {

@@ -131,7 +131,7 @@ class PipelineTest {
             {$project: {a: 1}}, {$sort: {_id: 1, a: 1}} | null
             """)) {
       PushedDownFind part =
-          parse("[" + row[0] + "]").findPart().withIndexOrder(path -> true, WorkMeter.NONE);
+          parse("[" + row[0] + "]").findPart().withIndexOrder(sorted -> true, WorkMeter.NONE);
       assertThat(part.sort() == null ? "null" : part.sort().describe().toString())
           .as(row[0])
           .isEqualTo(value(row[1]).toString());

@@ -90,7 +90,7 @@ public record Candidate(
 
   /** Whether it may end before it has found all matching documents. */
   boolean endsEarly() {
-    return ordered() && window.limit() > 0;
+    return ordered() && window.likely().limit() > 0;
   }
 
   /** Whether it reads the whole collection. */

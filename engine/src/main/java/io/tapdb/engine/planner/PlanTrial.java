@@ -96,12 +96,12 @@ final class PlanTrial {
    * @param documents those that it has read for them
    */
   long neededOf(Candidate candidate, long rows, long documents) {
-    long needed = anyOrdered ? Math.min(rows, candidate.window().wanted()) : rows;
+    long needed = anyOrdered ? Math.min(rows, candidate.window().likely().wanted()) : rows;
     if (ofKeys == null) {
       ofKeys = candidates.stream().filter(Candidate::findsByKeys).toList();
     }
     for (Candidate rival : documents < rows ? List.<Candidate>of() : ofKeys) {
-      needed = Math.min(needed, rival.fetchesLate() ? rival.window().returnedOf(rows) : 0);
+      needed = Math.min(needed, rival.fetchesLate() ? rival.window().likely().returnedOf(rows) : 0);
     }
     return needed;
   }
@@ -130,7 +130,8 @@ final class PlanTrial {
    * @return an outcome for each candidate, that of the winner first
    */
   List<Outcome> begin(Reader reader, Candidate running) {
-    boolean fillsBatch = !anyOrdered || candidates.getFirst().window().wanted() > FIRST_BATCH;
+    boolean fillsBatch =
+        !anyOrdered || candidates.getFirst().window().likely().wanted() > FIRST_BATCH;
     List<Outcome> outcomes = null;
     for (long budget = FIRST_BUDGET; budget <= LAST_BUDGET; budget *= GROWTH) {
       outcomes = round(reader, budget, Progress.FINISHED, running);
@@ -241,9 +242,11 @@ final class PlanTrial {
         candidate.fetchesLate()
             && (progress == Progress.FINISHED
                 || candidate.ordered()
-                || candidate.window().limit() == 0);
+                || candidate.window().likely().limit() == 0);
     long late =
-        fetches ? Math.min(attempt.withoutDocument, candidate.window().returnedOf(rows)) : 0;
+        fetches
+            ? Math.min(attempt.withoutDocument, candidate.window().likely().returnedOf(rows))
+            : 0;
     double cost = 1 + stage.keysExamined() + DOCUMENT * (stage.docsExamined() + late);
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
     cost /= progress == Progress.NONE ? results + 1 : 1;
@@ -257,7 +260,7 @@ final class PlanTrial {
 
     void run(Stage stage, Candidate candidate, Progress goal) {
       Row row = new Row();
-      long all = candidate.endsEarly() ? candidate.window().wanted() : Long.MAX_VALUE;
+      long all = candidate.endsEarly() ? candidate.window().likely().wanted() : Long.MAX_VALUE;
       long enough = goal == Progress.BATCH ? Math.min(all, firstBatch(candidate)) : all;
       long results = 0;
       while (results < enough && stage.next(row)) {

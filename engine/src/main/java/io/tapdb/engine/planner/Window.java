@@ -10,9 +10,20 @@ import io.tapdb.engine.plan.SkipRows;
  * Which of the rows in order a query returns.
  *
  * @param limit 0 for all
+ * @param expected without a limit, the number of rows after which a later stage is likely to stop
+ *     reading; 0 if it reads all
  */
-public record Window(long skip, long limit) {
+public record Window(long skip, long limit, long expected) {
   public static final Window ALL = new Window(0, 0);
+
+  public Window(long skip, long limit) {
+    this(skip, limit, 0);
+  }
+
+  /** The rows by which plans are judged. */
+  public Window likely() {
+    return limit > 0 || expected == 0 ? this : new Window(skip, expected);
+  }
 
   /** The steps that take them; the documents of skipped rows are not fetched. */
   PlanNode over(PlanNode inOrder, boolean fetches) {

@@ -99,7 +99,7 @@ public final class ParsedQuery {
         new QuerySpec(
             part.filter(),
             part.sort(),
-            new Window(part.skip(), part.limit()),
+            new Window(part.skip(), part.limit(), part.expectedRows()),
             request.hint(),
             request.options().effectiveCollation(),
             new QuerySpec.Consumer(
@@ -196,7 +196,7 @@ public final class ParsedQuery {
   /** The query shape: the same for all queries that can share a plan. */
   String shape() {
     return visibleShape()
-        + (spec.window().limit() > 0)
+        + (spec.window().likely().limit() > 0)
         + (spec.hint().isMissing() ? "" : spec.hint());
   }
 

@@ -38,10 +38,9 @@ final class PipelineExplanation {
 
   /** Explains a pipeline that begins with a collection. */
   Doc ofCollection(FindRequest request, PushedDownFind find, ReadView view, Verbosity verbosity) {
-    PushedDownFind part =
-        SeriesInput.adapt(find, view.find(request.namespace()), request, context.operation());
-    ParsedQuery query = ParsedQuery.of(request, part);
     Reader reader = Queries.borrowed(request, view, context.operation());
+    PushedDownFind part = queries.plans().adapted(find, request, reader);
+    ParsedQuery query = ParsedQuery.of(request, part);
     QueryPlan sampled = SamplePlan.of(part, request, reader, context.random());
     QueryPlan plan = sampled == null ? queries.plans().toExplain(query, reader) : sampled;
     Explanation beginning = new Explanation(query, plan, plan.root(), verbosity);

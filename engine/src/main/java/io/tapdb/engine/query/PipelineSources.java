@@ -157,11 +157,11 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
         views.close(view);
         return new Beginning(NONE, find.rest());
       }
-      PushedDownFind part = SeriesInput.adapt(find, collection, request, operation);
-      ParsedQuery query = ParsedQuery.of(request, part);
 
       Reader reader = views.reader(view, collection);
       reader.operation(operation);
+      PushedDownFind part = queries.plans().adapted(find, request, reader);
+      ParsedQuery query = ParsedQuery.of(request, part);
       long hashed = tables.scanned();
       QueryPlan sampled = SamplePlan.of(part, request, reader, context.random());
       QueryPlan plan = sampled == null ? queries.plans().toRun(query, reader, joins) : sampled;

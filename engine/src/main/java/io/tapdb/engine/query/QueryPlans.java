@@ -2,6 +2,7 @@
 package io.tapdb.engine.query;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -73,6 +74,21 @@ public final class QueryPlans {
     return query.spec().ofSeries() == null
         ? selection.toRun(reader, joins != null)
         : selection.byTrial(reader);
+  }
+
+  /** The beginning of a pipeline as it suits the reader's collection, which need not exist. */
+  PushedDownFind adapted(PushedDownFind find, FindRequest request, Reader reader) {
+    CollectionEntry collection = reader.collection();
+    if (collection == null) {
+      return find;
+    }
+    return collection.isTimeSeries()
+        ? SeriesInput.adapt(find, collection, request, reader.operation())
+        : find.withIndexOrder(
+            sorted ->
+                planner(ParsedQuery.of(request, sorted), reader).candidates(true).stream()
+                    .anyMatch(candidate -> candidate.sort() == null),
+            reader.operation().meter());
   }
 
   /** The plan for a first batch from memory. Rivals would need a trial, or the plan cache. */

@@ -84,6 +84,39 @@ class PipelineWorkTest {
   }
 
   @Test
+  void fieldsThatAStageReplacesAreNotRead() {
+    String query = "{$match: {a: {$lt: 50}}}, ";
+    examines(
+        """
+        %1$s{$set: {u: {$mod: ["$a", 2]}}}, {$sortByCount: "$u"}, {$sort: {_id: 1}} | 2 | 101 | 0
+        %1$s{$facet: {f: [{$set: {u: "$a"}}, {$group: {_id: 0, m: {$max: "$u"}}}]}} | 1 | 101 | 0
+        %1$s{$setWindowFields: {output: {n: {$count: {}}}}}, {$project: {_id: 0, n: 1}} | 100 | 101 | 0
+        %1$s{$lookup: {from: "none", pipeline: [], as: "j"}}, {$group: {_id: "$j"}} | 1 | 101 | 0
+        %1$s{$set: {u: {$add: ["$u", 1]}}}, {$group: {_id: "$u"}} | 50 | 101 | 100
+        %1$s{$set: {"s.y": 1}}, {$group: {_id: "$s.x"}} | 50 | 101 | 100
+        """
+            .formatted(query));
+  }
+
+  @Test
+  void aConditionThatVariablesChooseUsesItsIndex() {
+    String join =
+        "{$limit: 1}, {$lookup: {from: 'c', as: 'j', let: {x: 4, no: null}, pipeline:"
+            + " [{$match: {$expr: %s}}]}}, {$unwind: '$j'} | 2 | 3 | 3";
+    for (String test :
+        List.of(
+            "{$cond: ['$$no', true, {$eq: ['$a', '$$x']}]}",
+            "{$cond: {if: {$gt: ['$$x', 0]}, then: {$eq: ['$a', '$$x']}, else: true}}",
+            "{$switch: {branches: [{case: '$$no', then: 1}, {case: '$$x', then: {$eq: ['$a', 4]}}]}}",
+            "{$switch: {branches: [{case: '$$no', then: 1}], default: {$eq: ['$a', 4]}}}",
+            "{$eq: ['$a', {$switch: {branches: [{case: '$$x', then: 4}], default: '$u'}}]}",
+            "{$eq: ['$a', {$ifNull: ['$$no', '$$x', '$a']}]}",
+            "{$or: ['$$no', {$in: ['$$x', [1]]}, {$isArray: '$$x'}, {$eq: ['$a', 4]}]}")) {
+      examines(join.formatted(test));
+    }
+  }
+
+  @Test
   void aFilterEntersJoinsAndUnions() {
     String join = "{$limit: 1}, {$lookup: {from: 'c', as: 'j', %s}}, {$unwind: %s}, {$match: %s}";
     for (String form :
@@ -109,12 +142,30 @@ class PipelineWorkTest {
     examines(
         """
         {$unwind: "$t"}, {$sort: {a: 1}}, {$limit: 4} | 4 | 3 | 3
+        {$sort: {a: 1}}, {$unwind: "$t"}, {$sort: {a: 1}}, {$limit: 4} | 4 | 3 | 3
+        {$setWindowFields: {partitionBy: "$g", sortBy: {at: -1}, output: {r: {$rank: {}}}}}, {$sort: {g: 1, at: -1}}, {$limit: 4} | 4 | 8 | 8
+        {$setWindowFields: {sortBy: {a: 1}, output: {r: {$rank: {}}}}}, {$sort: {a: -1}}, {$limit: 2}, {$match: {a: 299}} | 2 | 600 | 600
+        {$setWindowFields: {sortBy: {a: 1}, output: {a: {$sum: -1, window: {documents: ["unbounded", 0]}}}}}, {$sort: {a: 1}}, {$limit: 1}, {$match: {a: -600}} | 1 | 600 | 600
+        {$densify: {field: "a", range: {step: 0.5, bounds: "full"}}}, {$sort: {a: 1}}, {$limit: 5} | 5 | 8 | 8
         {$sort: {u: -1}}, {$sort: {a: 1}}, {$limit: 4} | 4 | 4 | 4
         {$sort: {a: 1}}, {$limit: 400}, {$sort: {a: 1}}, {$limit: 4} | 4 | 4 | 4
         {$sort: {a: 1}}, {$replaceWith: "$s"}, {$skip: 500}, {$limit: 4} | 4 | 504 | 4
         {$lookup: {from: "c", localField: "a", foreignField: "_id", as: "j"}}, {$unwind: "$j"}, {$sort: {a: 1}}, {$limit: 4} | 4 | 8 | 8
         {$graphLookup: {from: "c", startWith: "$_id", connectFromField: "_id", connectToField: "_id", as: "j"}}, {$sort: {a: 1}}, {$limit: 4} | 4 | 8 | 8
         """);
+  }
+
+  @Test
+  void aLimitBehindOtherStagesCountsInTheChoiceOfAPlan() {
+    engine.createIndex("{key: {u: 1}}");
+    String page =
+        "{$match: {a: {$lt: %d}}}, {$sort: {u: -1}}, {$unwind: '$t'}, {$limit: 4} | 4 | %d | %d";
+    for (int round = 0; round < 2; round++) {
+      examines(page.formatted(2, 5, 4));
+      examines(page.formatted(300, 3, 3));
+    }
+    examines(
+        "{$match: {g: {$gte: 0}}}, {$sort: {at: 1}}, {$unwind: '$t'}, {$limit: 4} | 4 | 361 | 3");
   }
 
   @Test
@@ -137,6 +188,7 @@ class PipelineWorkTest {
         {$group: {_id: "$g", p: {$top: {sortBy: {at: 1}, output: "$u"}}}} | 4 | 10 | 4
         {$group: {_id: "$g", p: {$bottom: {sortBy: {at: 1}, output: "$u"}}}} | 4 | 10 | 4
         {$group: {_id: {k: "$g"}, p: {$bottomN: {n: 1, sortBy: {at: -1}, output: "$u"}}}} | 4 | 10 | 4
+        {$sort: {g: 1, at: -1}}, {$group: {_id: "$g", p: {$bottom: {sortBy: {at: -1}, output: "$u"}}}} | 4 | 10 | 4
         {$group: {_id: {k: "$g"}}} | 4 | 10 | 4
         {$sort: {g: 1, at: -1}}, {$group: {_id: "$g", p: {$lastN: {n: 1, input: "$u"}}}} | 4 | 10 | 4
         {$group: {_id: "$g", p: {$topN: {n: 2, sortBy: {at: 1}, output: "$u"}}}} | 4 | 0 | 600

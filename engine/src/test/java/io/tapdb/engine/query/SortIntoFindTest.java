@@ -21,7 +21,10 @@ class SortIntoFindTest {
         "{key: {y: 1, x: 1}}",
         "{key: {'$**': 1}}",
         "{key: {x: 1}, hidden: true}",
-        "{key: {x: 1}, sparse: true}"
+        "{key: {x: 1}, sparse: true}",
+        "{key: {x: 1, y: 1}}",
+        "{key: {x: 'hashed'}}",
+        "{key: {x: 1, _id: -1}, collation: {locale: 'en'}}"
       })
   void aSortKeepsItsLimitBesideAnIndexThatGivesNoOrder(String index) {
     TestEngine engine = new TestEngine();
@@ -30,7 +33,8 @@ class SortIntoFindTest {
             .mapToObj(i -> Json.parse("{_id: %d, x: %d, y: 1, l: [1]}".formatted(i, i)))
             .toList());
     engine.createIndex(index);
-    Value stages = Json.parse("{p: [{$unwind: '$l'}, {$sort: {x: 1}}, {$limit: 2}]}").get("p");
+    Value stages =
+        Json.parse("{p: [{$unwind: '$l'}, {$sort: {x: 1, _id: -1}}, {$limit: 2}]}").get("p");
     FindRequest.Options littleMemory = new FindRequest.Options(false, false, true, 4096);
     AggregateRequest request =
         new AggregateRequest(TestEngine.COLL, stages, Value.MISSING, Doc.EMPTY, littleMemory);
