@@ -124,7 +124,7 @@ class EmbeddedTapDbTest {
   void aMemberThatCouldNotStartCanOnceItsFilesAreRepaired() throws IOException {
     try (var set = EmbeddedTapDb.start()) {
       set.kill(0);
-      Path file = set.directory().resolve("member0/local/CURRENT");
+      Path file = set.directory().resolve("member0/base/CURRENT");
       byte[] sound = Files.readAllBytes(file);
       Files.writeString(file, "damaged");
       assertThatThrownBy(() -> set.restart(0)).hasMessageContaining("cannot be opened");

@@ -304,6 +304,11 @@ public final class Engine implements AutoCloseable {
   /** Refuses writes and entries from now on, because a store is damaged; reads go on. */
   public void freeze() {
     replicated.lane().freeze();
+    freezeLocal();
+  }
+
+  /** The same for the data that are not replicated. */
+  public void freezeLocal() {
     local.lane().freeze();
   }
 

@@ -37,6 +37,18 @@ public final class EngineMaintenance {
     replicated.store().maintenance().advanceStable(opTime);
   }
 
+  /** Leaves a damaged stable store as it is from now on. Writes go on, and stay in the oplog. */
+  public void stopFlushes() {
+    replicated.store().maintenance().stopFlushes();
+  }
+
+  /**
+   * Lets the stable store, if it is still empty, stand for the state at an entry before any data.
+   */
+  public void flushEmptyAt(OpTime entry) {
+    replicated.store().maintenance().flushEmptyAt(entry);
+  }
+
   /**
    * Flushes, spills or cleans up one unit, if needed.
    *

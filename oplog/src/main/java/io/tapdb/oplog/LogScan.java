@@ -15,8 +15,9 @@ import java.util.Set;
  * the end of the log or damage to entries that were on disk. To distinguish them, each record,
  * segment header and mark contains a <em>witness</em>: the position up to which the log was on disk
  * when it was written. If a witness found anywhere is a position after the valid records,
- * acknowledged entries may be lost and the log is damaged. Otherwise what follows them was never
- * acknowledged, and the log is truncated there.
+ * acknowledged entries may be lost and the log is damaged. The stable store is a witness too, and
+ * so is a record that is complete but for one bit ({@link FlippedBit}). Otherwise what follows was
+ * never acknowledged, and the log is truncated there.
  *
  * <p>Damage before the newest entry that the stable store holds is passed over: a start needs none
  * of those entries.
@@ -24,6 +25,7 @@ import java.util.Set;
 final class LogScan {
   private final LogDisk disk;
   private final Generation generation;
+  private final boolean endsAtDamage;
   private final List<Segment> segments = new ArrayList<>();
   private final Set<String> passedOver = new HashSet<>();
   private long witnessed;
@@ -47,7 +49,8 @@ final class LogScan {
       String torn,
       List<String> passed) {}
 
-  private LogScan(LogDisk disk, Generation generation) {
+  private LogScan(LogDisk disk, Generation generation, boolean endsAtDamage) {
+    this.endsAtDamage = endsAtDamage;
     this.disk = disk;
     this.generation = generation;
   }
@@ -60,8 +63,19 @@ final class LogScan {
    * @throws OplogDamagedException when entries that were on disk cannot be read
    */
   static Result run(LogDisk disk, OpTime from) throws IOException {
-    LogScan scan = new LogScan(disk, Generation.read(disk));
+    LogScan scan = new LogScan(disk, Generation.read(disk), false);
     scan.openSegments(from);
+    return scan.walk(from);
+  }
+
+  /** The same for a damaged log, which is taken to end where it cannot be read. */
+  static Result untilDamage(LogDisk disk, OpTime from) throws IOException {
+    LogScan scan = new LogScan(disk, Generation.read(disk), true);
+    try {
+      scan.openSegments(from);
+    } catch (OplogDamagedException damaged) {
+      // the segments before are open
+    }
     return scan.walk(from);
   }
 
@@ -86,14 +100,14 @@ final class LogScan {
         continue;
       }
       join(name, header);
+      if (!segments.isEmpty()) {
+        segments.getLast().end(header.previousEnd());
+      }
       segments.add(new Segment(header, file, header.base() + SegmentHeader.BYTES, null));
     }
     String lost = chain.lostEnd(segments.isEmpty() ? null : segments.getLast());
     if (lost != null) {
       throw damaged(lost);
-    }
-    for (int i = 1; i < segments.size(); i++) {
-      segments.get(i - 1).end(segments.get(i).header().previousEnd());
     }
   }
 
@@ -184,6 +198,9 @@ final class LogScan {
       boolean whole = at + 1 < segments.size() && isJoined(segments.get(at + 1), end, link);
       segments.set(at, new Segment(segment.header(), segment.file(), end, index));
       if (!whole) {
+        if (!endsAtDamage) {
+          requireTorn(at, link, last, from);
+        }
         return endAt(at, end, link, last);
       }
       at++;
@@ -204,9 +221,11 @@ final class LogScan {
    */
   private long recordsEnd(int at) {
     Segment segment = segments.get(at);
+    // a file may have been cut anywhere, but records end at multiples of 8
+    long size = segment.file().size() & -8L;
     return at + 1 < segments.size()
-        ? segments.get(at + 1).header().previousEnd() - segment.base()
-        : segment.file().size();
+        ? Math.min(segments.get(at + 1).header().previousEnd() - segment.base(), size)
+        : size;
   }
 
   private boolean follows(Segment segment, long offset, RecordFormat.Frame frame, int link) {
@@ -226,8 +245,10 @@ final class LogScan {
                 SegmentHeader.readMark(segment.file(), generation.number())));
   }
 
-  private Result endAt(int at, long end, int link, OpTime last) throws IOException {
+  /** Fails if anything shows that the log went on after the valid records of that segment. */
+  private void requireTorn(int at, int link, OpTime last, OpTime stored) throws IOException {
     Segment broken = segments.get(at);
+    long end = broken.end();
     RecordReader rest = new RecordReader(broken.file());
     long offset = end - broken.base();
     collectWitnesses(rest, offset + 8, broken.file().size());
@@ -235,18 +256,34 @@ final class LogScan {
       witness(later);
       collectWitnesses(new RecordReader(later.file()), SegmentHeader.BYTES, later.file().size());
     }
-    String name = SegmentHeader.fileName(broken.header().number());
+    String though;
     if (witnessed > end) {
-      throw damaged(
-          "segment "
-              + name
-              + " cannot be read at byte "
-              + offset
-              + ", though the log was on disk up to "
-              + (witnessed - end)
-              + " bytes after it; the last entry before is "
-              + last);
+      though = "the log was on disk up to " + (witnessed - end) + " bytes after it";
+    } else if (stored.isAfter(last)
+        && !last.equals(OpTime.NULL)
+        && rest.hasBytes(offset, broken.file().size())) {
+      though = "the data on disk reach to " + stored;
+    } else if (new FlippedBit(broken.file(), offset).isThere(link)) {
+      though = "the entry there is complete but for one bit";
+    } else {
+      return;
     }
+    throw damaged(
+        "segment "
+            + SegmentHeader.fileName(broken.header().number())
+            + " cannot be read at byte "
+            + offset
+            + ", though "
+            + though
+            + "; the last entry before is "
+            + last);
+  }
+
+  private Result endAt(int at, long end, int link, OpTime last) throws IOException {
+    Segment broken = segments.get(at);
+    RecordReader rest = new RecordReader(broken.file());
+    long offset = end - broken.base();
+    String name = SegmentHeader.fileName(broken.header().number());
     boolean tornRecord = rest.hasBytes(offset, broken.file().size());
     boolean begunOnly = hasHeaderOnly(at, offset, last);
     String torn = discarded;

@@ -90,6 +90,16 @@ public final class Oplog implements Closeable {
     return oplog;
   }
 
+  /**
+   * Opens the entries of a damaged log that come before the damage, and changes no file. They are
+   * only to be read, until {@link #closeFiles}.
+   */
+  public static Oplog openReadable(LogDisk disk, OplogSettings settings, OpTime replayFrom)
+      throws IOException {
+    LogScan.Result found = LogScan.untilDamage(disk, replayFrom);
+    return new Oplog(disk, settings, found, found.generation());
+  }
+
   /** Deletes the log of that directory without reading it; it must not be open. */
   public static void discard(LogDisk disk) throws IOException {
     new Segments(disk, List.of()).deleteUnused();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,66 @@ class OplogDamageTest {
             disk.damage(newest, random.nextInt(from, size), (byte) random.nextInt(256));
           }
           check(disk, entries, !quiet);
+        });
+  }
+
+  /** Nothing has marked the last write as complete, as after a crash under load. */
+  @Test
+  void aFlippedBitInTheLastWriteIsNotTakenForATornOne() {
+    Seeds.forEach(
+        300,
+        random -> {
+          MemoryDisk disk = diskWith(5, random, false);
+          String name = newestUsed(disk);
+          Oplog sound = Oplog.open(disk, Entries.SMALL, OpTime.NULL);
+          int at = random.nextInt(SegmentHeader.BYTES, (int) sound.writtenPosition());
+          disk.damage(name, at, (byte) (disk.content(name)[at] ^ (1 << random.nextInt(8))));
+          check(disk, 5, false);
+        });
+  }
+
+  @Test
+  void aLostSectorWithOneBitIsATornWrite() throws IOException {
+    MemoryDisk disk = new MemoryDisk();
+    Oplog oplog = Oplog.open(disk, Entries.SMALL, OpTime.NULL);
+    byte[] payload = new byte[512 - RecordFormat.HEADER_BYTES + 1];
+    Arrays.fill(payload, (byte) 1);
+    Entries.append(oplog, 0, payload);
+    oplog.commit();
+    disk.damage(newestUsed(disk), SegmentHeader.BYTES + 512, (byte) 0);
+    assertThat(Oplog.open(disk, Entries.SMALL, OpTime.NULL).isEmpty()).isTrue();
+  }
+
+  @Test
+  void anEntryThatTheStoreHoldsIsNotTruncated() throws IOException {
+    MemoryDisk disk = diskWith(5, Seeds.random(1), false);
+    int last =
+        (int)
+            Oplog.open(disk, Entries.SMALL, OpTime.NULL)
+                .allSegments()
+                .getFirst()
+                .endAfter(Entries.at(3))
+                .position();
+    disk.damage(newestUsed(disk), last + 24, (byte) 0xff);
+    assertThatThrownBy(() -> Oplog.open(disk, Entries.SMALL, Entries.at(4)))
+        .hasMessageContaining("the data on disk reach to");
+  }
+
+  @Test
+  void whatComesBeforeDamageCanBeReadWithoutChangingAFile() {
+    Seeds.forEach(
+        100,
+        random -> {
+          MemoryDisk disk = diskWith(400, random, true);
+          List<String> all =
+              Entries.read(Oplog.open(disk, Entries.SMALL, OpTime.NULL), OpTime.NULL);
+          harm(disk, disk.list().get(random.nextInt(1, disk.list().size())), random);
+          byte[][] before = disk.list().stream().map(disk::content).toArray(byte[][]::new);
+          List<String> read =
+              Entries.read(Oplog.openReadable(disk, Entries.SMALL, OpTime.NULL), OpTime.NULL);
+          assertThat(read).isNotEmpty().isEqualTo(all.subList(0, read.size()));
+          assertThat(disk.list().stream().map(disk::content).toArray(byte[][]::new))
+              .isDeepEqualTo(before);
         });
   }
 

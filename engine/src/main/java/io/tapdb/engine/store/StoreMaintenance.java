@@ -5,6 +5,7 @@ import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -44,6 +45,8 @@ public final class StoreMaintenance {
   private final AtomicInteger longRuns = new AtomicInteger();
   private volatile OpTime stable;
   private volatile boolean historyRequested;
+  private volatile boolean keepsStore;
+  private volatile OpTime emptyAt = OpTime.NULL;
 
   StoreMaintenance(
       VersionStore store,
@@ -74,6 +77,16 @@ public final class StoreMaintenance {
     if (opTime.isAfter(stable)) {
       stable = opTime;
     }
+  }
+
+  /** Leaves the stable store as it is from now on: layers wait, and are spilled. */
+  public void stopFlushes() {
+    keepsStore = true;
+  }
+
+  /** Has a stable store without any flush marked as the state at an entry before any data. */
+  public void flushEmptyAt(OpTime entry) {
+    emptyAt = entry;
   }
 
   /** Whether that entry may be flushed. */
@@ -177,6 +190,13 @@ public final class StoreMaintenance {
       }
       return true;
     }
+    if (keepsStore) {
+      return spillOne();
+    }
+    if (!emptyAt.equals(OpTime.NULL) && stableStore.flushed().equals(OpTime.NULL)) {
+      flushEmpty();
+      return true;
+    }
     if (oldest != null && !oldest.last().isAfter(stable)) {
       flush(oldest, nowMillis);
       return true;
@@ -187,6 +207,14 @@ public final class StoreMaintenance {
       return true;
     }
     return spillOne();
+  }
+
+  private void flushEmpty() throws IOException {
+    SealedLayer none = new SealedLayer(new Memtable(0), emptyAt, List.of(), Map.of(), List.of());
+    try (Snapshot now = store.open();
+        FlushEntries entries = new FlushEntries(none, List.of(), now.stable())) {
+      stableStore.flush(entries, none.last());
+    }
   }
 
   private void trimHistory(long nowMillis) {

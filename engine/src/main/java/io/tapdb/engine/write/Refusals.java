@@ -16,7 +16,8 @@ final class Refusals {
   static TapdbException damaged() {
     return new TapdbException(
         ErrorCode.INTERRUPTED_AT_SHUTDOWN,
-        "this node writes no more, because its data on disk are damaged; see replSetHealth");
+        "this node writes no more, because its files are damaged; serverStatus().damage names them."
+            + " Unless another member has the data, restore a backup or export what can be read");
   }
 
   static TapdbException tooLarge(long bytes) {

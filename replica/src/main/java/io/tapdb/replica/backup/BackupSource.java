@@ -161,7 +161,7 @@ public final class BackupSource {
     long id = node.random().nextLong() | Long.MIN_VALUE;
     Engine engine = node.engine();
     Map<String, Checkpoint> parts = new TreeMap<>();
-    OplogHold hold = node.oplog().space().hold(engine.flushed());
+    OplogHold hold = node.data().history().space().hold(engine.flushed());
     OpenBackup backup = new OpenBackup(parts, hold, node.clock().nanos());
     try {
       parts.put(

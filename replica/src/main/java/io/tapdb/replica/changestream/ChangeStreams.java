@@ -9,6 +9,7 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
@@ -118,8 +119,9 @@ public final class ChangeStreams {
 
   /** No time lies before an oplog that has dropped nothing, but the token of an entry may. */
   private boolean isBeforeOplog(StreamRequest request) {
-    return (request.needsEntry() || !data.oplog().hasFullHistory())
-        && Long.compareUnsigned(begin(request) + 1, data.oplog().first().timestamp()) < 0;
+    Oplog log = data.history();
+    return (request.needsEntry() || !log.hasFullHistory())
+        && Long.compareUnsigned(begin(request) + 1, log.first().timestamp()) < 0;
   }
 
   /**

@@ -163,8 +163,8 @@ public final class VirtualCollections {
       return data.engine().images().rows(request.options().at(), backward, reader);
     }
     return backward
-        ? OplogRows.backward(data.oplog(), bounds, reader)
-        : OplogRows.forward(data.oplog(), bounds, reader);
+        ? OplogRows.backward(data.history(), bounds, reader)
+        : OplogRows.forward(data.history(), bounds, reader);
   }
 
   private List<Doc> config() {

@@ -48,18 +48,30 @@ public final class Condition {
   private final AtomicLong healings = new AtomicLong();
   private volatile Set<Damage.Kind> lost = Set.of();
   private volatile boolean frozen;
+  private volatile boolean readable;
   private volatile OpTime promised = OpTime.NULL;
   private volatile Healing healing = Healing.NONE;
   private volatile List<String> odd = List.of();
 
-  void opening(Set<Damage.Kind> without) {
+  void opened(Set<Damage.Kind> without, boolean hasData, boolean hasMetDamage) {
     lost = Set.copyOf(without);
-    frozen = false;
+    readable = hasData;
+    frozen = hasMetDamage;
   }
 
   /** The parts that could not be opened; empty ones in memory stand in for them. */
   public Set<Damage.Kind> lost() {
     return lost;
+  }
+
+  /** Whether the stable store or the oplog could not be opened. */
+  public boolean isLost() {
+    return lost.contains(Damage.Kind.STORE) || lost.contains(Damage.Kind.OPLOG);
+  }
+
+  /** Whether the engine shows a state that the data once had, whatever is lost. */
+  public boolean isReadable() {
+    return readable;
   }
 
   /** Whether a change has met damage, so that the data can be read but change no more. */
@@ -69,7 +81,7 @@ public final class Condition {
 
   /** Whether only a copy or a restart lets the data change again. */
   public boolean isStuck() {
-    return frozen || !lost.isEmpty();
+    return frozen || isLost();
   }
 
   void freeze() {

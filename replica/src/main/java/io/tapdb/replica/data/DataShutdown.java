@@ -75,6 +75,7 @@ final class DataShutdown {
   private void commitRest(Oplog oplog) throws IOException {
     try {
       oplog.commit();
+      oplog.markForced();
     } catch (DiskFullException full) {
       warn(
           LOG_NOT_COMMITTED,

@@ -4,10 +4,7 @@ package io.tapdb.replica.data;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.election.config.ConfigLevel;
-import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.catalog.CatalogMemory;
@@ -21,7 +18,6 @@ import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.level.RequiredLevels;
-import io.tapdb.replica.level.StoredLevel;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
@@ -30,7 +26,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -43,8 +38,6 @@ import java.util.function.Consumer;
  */
 public final class NodeData {
   private static final int LOG_FORCED = 7310432;
-  private static final long POLL_MILLIS = 2;
-  private static final long LONGEST_WAIT_NANOS = 60_000_000_000L;
 
   private final NodePorts ports;
   private final NodeSettings settings;
@@ -61,7 +54,7 @@ public final class NodeData {
   private volatile OpenData now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
-  private OplogLimits limits;
+  private volatile IOException logFailure;
   private volatile OpTime catchingUpTo = OpTime.NULL;
   private volatile Consumer<OpTime> onDurable = this::takeForStable;
   private volatile AppendListener appendListener = AppendListener.NONE;
@@ -124,38 +117,22 @@ public final class NodeData {
 
   private void open() throws IOException {
     OplogJournal journal = new OplogJournal(() -> appendListener);
-    past = StartupFacts.read(files, settings.isMember());
     DataOpening opening =
         new DataOpening(
             ports,
             settings,
-            new DataOpening.Lasting(engineSettings, memory, !files.readOnlyBackup().isEmpty()),
-            journal,
-            failure -> freezeOrStop(failure, Damage.Notice.WRITE));
-    opening.run(this::replay, past.member() && past.hasOtherDataMembers(), damage);
+            new DataOpening.Lasting(engineSettings, memory, levels, damage, condition),
+            new DataOpening.Hooks(
+                journal, formatGate, failure -> freezeOrStop(failure, Damage.Notice.WRITE)),
+            files);
+    past = opening.past();
+    opening.run();
+    whole = opening.isWhole();
+    logFailure = opening.logFailure();
     Engine engine = opening.engine();
     Oplog oplog = opening.oplog();
-    for (String file : oplog.passedDamage()) {
-      damage.found(Damage.Kind.OPLOG, file, Damage.Notice.START, "old entries cannot be read");
-    }
-    if (!oplog.passedDamage().isEmpty()) {
-      damage.forgetDropped(ports.oplogDisk());
-    }
-    if (past.copying() != null) {
-      condition.promise(past.copying().until());
-    }
-    catchingUpTo = OpTime.NULL;
-    if (whole && past.copying() != null && oplog.has(past.copying().from())) {
-      if (past.copying().until().isAfter(oplog.last())) {
-        catchingUpTo = past.copying().until();
-      } else {
-        // the last step of an initial sync that was interrupted after its copy was installed
-        files.clearSync();
-      }
-    }
+    resumeCopy(oplog);
     waiters.restart(oplog.durable());
-    NodePorts.Threads.Background committer =
-        ports.threads().committer(oplog, this::durable, ports.onFault());
     NodeMaintenance maintenance =
         new NodeMaintenance(
             engine,
@@ -165,28 +142,30 @@ public final class NodeData {
             settings.volatileStore(),
             new NodeMaintenance.OnDamage(
                 damage, failure -> freezeOrStop(failure, Damage.Notice.COMPACTION)));
-    maintenance.oplogLimits(limits);
-    NodePorts.Threads.Background flusher =
-        ports.threads().flusher(maintenance, maintenance, ports.onFault());
-    journal.open(oplog, committer::wake, flusher::wake);
-    now = new OpenData(engine, oplog, journal, maintenance, committer, flusher);
-    if (condition.isFrozen()) {
-      maintenance.freeze();
-      engine.freeze();
+    maintenance.oplogLimits(opening.limits());
+    now = OpenData.start(opening, journal, maintenance, ports, this::durable);
+    if (condition.isStuck()) {
+      now.freeze();
+    } else if (condition.lost().contains(Damage.Kind.LOCAL_STORE)) {
+      engine.freezeLocal();
     }
   }
 
-  private void replay(Engine engine, Oplog oplog, Set<Damage.Kind> lost) throws IOException {
-    condition.opening(lost);
-    engine.formatGate(formatGate);
-    whole =
-        lost.isEmpty()
-            && new Recovery(engine, oplog, ports.log(), ports.clock(), past)
-                .run(settings.volatileStore());
-    openLevels(engine, oplog);
-    limits =
-        new OplogLimits(settings.oplog().maxBytes(), settings.oplogMinRetentionHours())
-            .withStoredSize(engine);
+  private void resumeCopy(Oplog oplog) throws IOException {
+    catchingUpTo = OpTime.NULL;
+    SyncMarker copying = past.copying();
+    if (copying == null) {
+      return;
+    }
+    condition.promise(copying.until());
+    if (whole && oplog.has(copying.from())) {
+      if (copying.until().isAfter(oplog.last())) {
+        catchingUpTo = copying.until();
+      } else {
+        // the last step of an initial sync that was interrupted after its copy was installed
+        files.clearSync();
+      }
+    }
   }
 
   /**
@@ -194,23 +173,18 @@ public final class NodeData {
    * stops the node at any other.
    */
   public void freezeOrStop(Throwable failure, Damage.Notice noticedBy) {
-    if (DamageCause.in(failure) == null) {
+    DamageCause cause = DamageCause.in(failure);
+    if (cause == null || now == null) {
       ports.onFault().accept(failure);
       return;
     }
-    condition.freeze();
-    if (now != null) {
-      now.maintenance().freeze();
-      now.engine().freeze();
+    if (cause.kind() == Damage.Kind.LOCAL_STORE) {
+      now.engine().freezeLocal();
+    } else {
+      condition.freeze();
+      now.freeze();
     }
     damage.met(failure, noticedBy);
-  }
-
-  private void openLevels(Engine engine, Oplog oplog) throws IOException {
-    Doc config = files.config();
-    int ofConfig = config == null ? 0 : ConfigLevel.of(SetConfig.parse(BsonDocuments.tree(config)));
-    boolean showsAll = whole && !oplog.last().isAfter(engine.published());
-    levels.opened(whole ? StoredLevel.read(engine) : 0, showsAll, ofConfig);
   }
 
   private void durable(OpTime durable) {
@@ -321,6 +295,15 @@ public final class NodeData {
     return now.oplog();
   }
 
+  /** The oplog for those who read changes in it; they meet damage if an empty one stands in. */
+  public Oplog history() {
+    IOException lost = logFailure;
+    if (lost != null) {
+      throw new UncheckedIOException(lost);
+    }
+    return oplog();
+  }
+
   public NodeMaintenance maintenance() {
     return now.maintenance();
   }
@@ -401,27 +384,27 @@ public final class NodeData {
   public void reopen(Runnable interrupt, Change change, Runnable done) {
     uses.close();
     now.engine().stopWrites();
-    whenUnused(
-        interrupt,
-        ports.clock().nanos() + LONGEST_WAIT_NANOS,
-        () -> {
-          try {
-            closeForChange();
-            OpTime last = now.oplog().last();
-            change.make(now.oplog());
-            now.oplog().close();
-            open();
-            if (condition.lost().contains(Damage.Kind.OPLOG)) {
-              condition.promise(last);
-            }
-            engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
-          } catch (IOException failed) {
-            ports.onFault().accept(failed);
-            return;
-          }
-          uses.open();
-          done.run();
-        });
+    new Draining(ports, interrupt, () -> uses.isUnused() && now.engine().isUnused())
+        .then(
+            () -> {
+              try {
+                now.closeForChange();
+                OpTime last = now.oplog().last();
+                change.make(now.oplog());
+                now.oplog().close();
+                open();
+                if (condition.lost().contains(Damage.Kind.OPLOG)) {
+                  condition.promise(last);
+                }
+                engine()
+                    .finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
+              } catch (IOException failed) {
+                ports.onFault().accept(failed);
+                return;
+              }
+              uses.open();
+              done.run();
+            });
   }
 
   /** Like {@link #reopen}, for a change that puts a copy in place. */
@@ -436,33 +419,10 @@ public final class NodeData {
     reopen(interrupt, all, done);
   }
 
-  private void whenUnused(Runnable interrupt, long deadline, Runnable then) {
-    interrupt.run();
-    if (uses.isUnused() && now.engine().isUnused()) {
-      ports.workers().reserve().execute(then);
-    } else if (ports.clock().nanos() > deadline) {
-      ports
-          .onFault()
-          .accept(
-              new IllegalStateException(
-                  "requests did not end in time for the data to be reopened"));
-    } else {
-      ports.workers().reserve().schedule(POLL_MILLIS, () -> whenUnused(interrupt, deadline, then));
-    }
-  }
-
-  private void closeForChange() throws IOException {
-    now.committer().close();
-    now.flusher().close();
-    now.oplog().commit();
-    now.engine().close();
-  }
-
   /** Stops committer and flusher, without their last round, and refuses further uses. */
   public void halt() {
     uses.close();
-    now.committer().close();
-    now.flusher().close();
+    now.halt();
   }
 
   /**
@@ -471,12 +431,7 @@ public final class NodeData {
    * @param commit whether pending entries of the oplog are written, unlike in a crash
    */
   public void release(boolean commit) throws IOException {
-    now.engine().close();
-    if (commit) {
-      now.oplog().close();
-    } else {
-      now.oplog().closeFiles();
-    }
+    now.release(commit);
   }
 
   /**

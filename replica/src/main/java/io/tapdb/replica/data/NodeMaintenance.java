@@ -24,7 +24,8 @@ import java.util.function.Consumer;
  *
  * <p>If the disk is full, each step is retried every time, so that the node recovers as soon as
  * there is space; until then writes that need space are refused. After other disk errors the work
- * is retried for some time, then the node stops. Damage ends the flushes, and nothing else.
+ * is retried for some time, then the node stops. Damage ends the flushes: the files stay as they
+ * are, and later writes only in the oplog.
  */
 public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Listener {
   private static final int LOG_DISK_FULL = 7310010;
@@ -53,6 +54,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final OnDamage onDamage;
   private final LogDisk disk;
   private volatile boolean frozen;
+  private volatile boolean keepsFiles;
   private final AtomicReference<ImageLimits> imageLimits = new AtomicReference<>();
   private long imageBytes;
   private long imagesDroppedAt;
@@ -70,7 +72,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   /**
    * Who is told about damage.
    *
-   * @param freeze called when a flush has met some, or has been refused because a compaction has
+   * @param freeze called when there is more although flushes have ended
    */
   record OnDamage(DamageRecord known, Consumer<Throwable> freeze) {}
 
@@ -121,7 +123,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   /** The current disk error, or null. */
   public String problem() {
-    return frozen ? "the data on disk are damaged" : problem;
+    return frozen || keepsFiles ? "the data on disk are damaged" : problem;
   }
 
   /** Whether the disk has refused a write for lack of room, and has had none since. */
@@ -144,6 +146,12 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     frozen = true;
   }
 
+  /** Leaves the stable store and the old entries of the oplog alone from now on. */
+  void keepFiles() {
+    keepsFiles = true;
+    engine.maintenance().stopFlushes();
+  }
+
   @Override
   public boolean maintain(long nowMillis) throws IOException {
     if (frozen) {
@@ -157,8 +165,13 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       if (DamageCause.in(failed) == null) {
         throw failed;
       }
-      onDamage.freeze().accept(failed);
-      return false;
+      if (keepsFiles) {
+        onDamage.freeze().accept(failed);
+        return false;
+      }
+      // a flush has met it, or has been refused because a compaction has
+      keepFiles();
+      return onDamage.known().met(failed, Damage.Notice.COMPACTION);
     }
   }
 
@@ -183,8 +196,8 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
         minRetentionHours == 0
             ? Long.MAX_VALUE
             : (nowMillis - (long) (minRetentionHours * MILLIS_PER_HOUR)) / 1000;
-    boolean dropped = retire(keepFrom);
-    if (dropImages(dropped, nowMillis) || worked) {
+    boolean dropped = !keepsFiles && retire(keepFrom);
+    if (!keepsFiles && (dropImages(dropped, nowMillis) || worked)) {
       imageBytes = engine.images().bytes();
     }
     watermark.look(oplog, engine.flushed());

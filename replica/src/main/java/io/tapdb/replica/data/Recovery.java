@@ -75,6 +75,13 @@ public final class Recovery {
     return false;
   }
 
+  /** Replays the beginning of a damaged oplog, if it continues the store. */
+  void runReadable() throws IOException {
+    if (misfit() == null) {
+      replay();
+    }
+  }
+
   /** Whether the copy of an initial sync is installed, so that the oplog continues from it. */
   private boolean holds(SyncMarker copied) throws IOException {
     return oplog.has(copied.from());

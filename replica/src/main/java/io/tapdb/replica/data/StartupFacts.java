@@ -3,9 +3,9 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * What the small files of a member say about it before its data are opened.
@@ -13,30 +13,38 @@ import java.io.IOException;
  * @param member whether the node is started as a member of a set
  * @param dataMembers the number of data-bearing members in its configuration, 0 if it has none
  * @param listed whether the configuration contained this node
+ * @param arbiter whether it is listed as an arbiter
  * @param delaySecs the configured delay ({@code secondaryDelaySecs})
  * @param copying the state of an unfinished initial sync, or null
  */
 public record StartupFacts(
-    boolean member, int dataMembers, boolean listed, long delaySecs, SyncMarker copying) {
+    boolean member,
+    int dataMembers,
+    boolean listed,
+    boolean arbiter,
+    long delaySecs,
+    SyncMarker copying) {
   /** A node that has never been in a set. */
-  public static final StartupFacts NONE = new StartupFacts(false, 0, false, 0, null);
+  public static final StartupFacts NONE = new StartupFacts(false, 0, false, false, 0, null);
 
   static StartupFacts read(MemberFiles files, boolean member) throws IOException {
     Doc config = files.config();
-    boolean listed = config != null && files.placeIn(config) >= 0;
-    return new StartupFacts(member, dataMembers(config), listed, files.delaySecs(), files.sync());
+    int place = config == null ? -1 : files.placeIn(config);
+    List<Doc> members =
+        config != null && config.get("members").isArray()
+            ? config.get("members").doc().documents()
+            : List.of();
+    return new StartupFacts(
+        member,
+        (int) members.stream().filter(each -> !isArbiter(each)).count(),
+        place >= 0,
+        place >= 0 && place < members.size() && isArbiter(members.get(place)),
+        files.delaySecs(),
+        files.sync());
   }
 
-  private static int dataMembers(Doc config) {
-    int count = 0;
-    if (config != null && config.get("members").isArray()) {
-      FieldCursor member = config.get("members").doc().fields();
-      while (member.next()) {
-        Value arbiter = member.value().doc().get("arbiterOnly");
-        count += arbiter.type() == BsonTypes.BOOLEAN && arbiter.bool() ? 0 : 1;
-      }
-    }
-    return count;
+  private static boolean isArbiter(Doc member) {
+    return member.get("arbiterOnly").sameBytes(Value.TRUE);
   }
 
   /**
@@ -55,6 +63,11 @@ public record StartupFacts(
     }
     Value wall = new Doc(entry).get("wall");
     return wall.type() == BsonTypes.DATE && wall.int64() > nowMillis - delaySecs * 1000;
+  }
+
+  /** Whether files that cannot be opened can be replaced without an operator. */
+  boolean canHeal() {
+    return member && (hasOtherDataMembers() || arbiter);
   }
 
   /** Whether the data can be copied from another member. */

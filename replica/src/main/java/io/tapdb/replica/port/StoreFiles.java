@@ -17,6 +17,11 @@ public interface StoreFiles {
   /** The stable store, which holds committed data. */
   StableStore stableStore() throws IOException;
 
+  /** What can still be read of a damaged stable store; it takes no flushes. */
+  default StableStore damagedStore() throws IOException {
+    return stableStore();
+  }
+
   /** Data that are not replicated through the oplog. */
   StableStore localStore() throws IOException;
 
@@ -42,6 +47,9 @@ public interface StoreFiles {
    * @param first the files that matter most, as {@code part/name}
    */
   default void setAside(Set<String> parts, Set<String> first) throws IOException {}
+
+  /** Empties the stable store, which is closed. */
+  default void discardStore() throws IOException {}
 
   /** Empties the local store, which is closed. */
   default void discardLocalStore() throws IOException {}

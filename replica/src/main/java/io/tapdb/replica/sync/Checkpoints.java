@@ -3,7 +3,9 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -110,6 +112,10 @@ public final class Checkpoints {
     }
     damage.verifyKnown();
     try {
+      if (data.condition().isLost()
+          && !(data.condition().isReadable() && formats.contains(CheckpointRequests.ONLY_FILES))) {
+        throw new TapdbException(ErrorCode.DATA_CORRUPTION_DETECTED, "its files cannot be opened");
+      }
       return CheckpointRequests.withLevel(find(formats, again), data.levels().data());
     } catch (OplogDamagedException damaged) {
       throw damage.found(damaged);
@@ -137,7 +143,7 @@ public final class Checkpoints {
       long id = random.nextLong() & Long.MAX_VALUE;
       Checkpoint files = damage.checkpoint(Damage.Kind.STORE, id, formats);
       try {
-        byte[] entry = entry(log, files.at());
+        byte[] entry = data.condition().isLost() ? new byte[0] : entry(log, files.at());
         register(files);
         report(LOG_OPENED, "Another member began an initial sync from this one", id, files.at());
         return new CheckpointRequests.Opened(id, files.format(), files.at(), entry, list(files))
@@ -167,9 +173,13 @@ public final class Checkpoints {
   }
 
   /** An oplog that begins with the first write is sufficient to rebuild everything. */
-  private DocWriter nothingYet(Oplog log, boolean onlyFiles) {
+  private DocWriter nothingYet(Oplog log, boolean onlyFiles) throws IOException {
     if (!onlyFiles && log.hasFullHistory() && !log.isEmpty()) {
       return CheckpointRequests.nothing(log.last());
+    }
+    if (log.hasFullHistory() && !log.isEmpty() && isInitiation(log)) {
+      // nothing may be committed before the recipient is back, but every history begins with this
+      data.engine().maintenance().flushEmptyAt(log.first());
     }
     // flush what is committed by now, so that the next request finds it
     data.engine().maintenance().seal();
@@ -177,6 +187,11 @@ public final class Checkpoints {
     throw new TapdbException(
         ErrorCode.NOT_YET_INITIALIZED,
         "there are no data on disk yet that could be copied; try again");
+  }
+
+  private static boolean isInitiation(Oplog log) throws IOException {
+    return log.first().term() == 0
+        && new Doc(entry(log, log.first())).get("op").sameBytes(Value.of("n"));
   }
 
   private static byte[] entry(Oplog log, OpTime at) throws IOException {

@@ -31,9 +31,14 @@ record CopyInstallation(
    * have to restart at that entry, and this member could vote for a candidate that lacks entries it
    * has acknowledged.
    */
-  boolean forgets(OpTime at) {
+  boolean forgets(CheckpointRequests.Opened opened) {
+    OpTime at = opened.at();
     Oplog log = context.data().oplog();
     try {
+      if (opened.entry().length == 0) {
+        // the source has lost its oplog, so no other can begin with that entry
+        return givesUpLog() || !log.has(at);
+      }
       return !givesUpLog() && !at.isAfter(log.last()) && !log.has(at);
     } catch (IOException unreadable) {
       if (context.data().damage().met(unreadable, Damage.Notice.READ)) {

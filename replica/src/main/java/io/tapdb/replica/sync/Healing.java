@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -31,6 +32,9 @@ final class Healing {
   private static final long ANSWER_MILLIS = 2000;
   private static final long PAUSE_NANOS = 200_000_000;
   private static final int MAX_PAUSES = 300;
+
+  /** How long a member without its oplog looks for a source before it serves what it has. */
+  private static final long SEARCH_NANOS = 10_000_000_000L;
 
   /** Does what has been decided. */
   interface Owner {
@@ -57,6 +61,7 @@ final class Healing {
   private int awaited;
   private int failures;
   private long nextNanos;
+  private OptionalLong withoutSourceSince = OptionalLong.empty();
 
   Healing(PlaneContext context, Owner owner) {
     this.context = context;
@@ -162,7 +167,8 @@ final class Healing {
     Optional<HealingSurvey.Plan> plan = survey.plan(failed);
     long allowed = context.parameters().maxHealingsPerDay.get();
     hasSuccessor = survey.hasSuccessor();
-    standAside(plan.isPresent() && (allowed > 0 || condition.isStuck()));
+    boolean searches = isSearching(plan.isPresent()) && condition.isLost();
+    standAside(searches || (plan.isPresent() && (allowed > 0 || condition.isStuck())));
     context.report(new Event.Tick());
     Condition.Healing next = stateFor(plan, allowed);
     enter(next, plan);
@@ -186,6 +192,12 @@ final class Healing {
       owner.copy(plan.get());
     }
     return plan.isPresent();
+  }
+
+  private boolean isSearching(boolean hasSource) {
+    long since = withoutSourceSince.orElse(context.nowNanos());
+    withoutSourceSince = hasSource ? OptionalLong.empty() : OptionalLong.of(since);
+    return hasSource || context.nowNanos() - since < SEARCH_NANOS;
   }
 
   private Condition.Healing stateFor(Optional<HealingSurvey.Plan> plan, long allowed) {

@@ -82,6 +82,14 @@ public record HealingSurvey(CoreView view, Own own, List<Answer> answers) {
       // a rollback comes first, which saves what it removes
       return false;
     }
+    if (answer.log().last().equals(OpTime.NULL)) {
+      // it has lost its oplog, so the own one must continue its store
+      OpTime at = answer.soundness().storeAt();
+      return own.log() == Log.SOUND
+          && !at.equals(OpTime.NULL)
+          && !own.first().isAfter(at)
+          && !at.isAfter(own.last());
+    }
     return own.log() == Log.SOUND
         ? !own.first().isAfter(answer.log().last())
         : !answer.soundness().logDamaged() && !own.needed().isAfter(answer.log().last());

@@ -7,6 +7,7 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.data.Replacement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -123,6 +124,17 @@ public final class InitialSync implements SyncRepair {
         });
   }
 
+  @Override
+  public void discard(Consumer<Outcome> done) {
+    context
+        .data()
+        .install(
+            context.interrupt(),
+            new Replacement(true, OpTime.NULL),
+            log -> context.ports().stores().discardStore(),
+            () -> done.accept(Outcome.DONE));
+  }
+
   /** After a failed attempt the old data are used again, so nothing of it is continued. */
   private void attemptEnded(Outcome outcome, Consumer<Outcome> done) {
     if (outcome != Outcome.DONE) {
@@ -165,7 +177,9 @@ public final class InitialSync implements SyncRepair {
       return;
     }
     List<String> formats =
-        healing == null ? target.formats() : CheckpointRequests.onlyFiles(target.formats());
+        healing == null && marker.entryToReach().equals(OpTime.NULL)
+            ? target.formats()
+            : CheckpointRequests.onlyFiles(target.formats());
     calls.ask(
         source,
         CheckpointRequests.open(formats, context.data().levels().supported(), again),
@@ -249,7 +263,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void opened(HostPort source, CheckpointRequests.Opened opened, Consumer<Outcome> done) {
-    if (new CopyInstallation(context, marker, healing).forgets(opened.at())) {
+    if (new CopyInstallation(context, marker, healing).forgets(opened)) {
       tell(source, CheckpointRequests.close(opened.id()));
       tryAnother("its data on disk are older than the oplog of this member", done);
       return;
@@ -408,7 +422,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void inPlace(OpTime until, Consumer<Outcome> done) {
-    if (!context.data().isComplete() && context.data().condition().lost().isEmpty()) {
+    if (!context.data().isComplete() && !context.data().condition().isLost()) {
       throw new IllegalStateException(
           "the data are incomplete although everything has been copied");
     }

@@ -5,6 +5,7 @@ import io.tapdb.election.config.Member;
 import io.tapdb.election.core.Event;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.data.Condition;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +20,7 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
   private final ReadabilityTracker recovering;
   private final Healing healing;
   private boolean replicates;
+  private boolean isLastCopy;
   private OplogServer source;
   private OplogApplier applier;
 
@@ -100,9 +102,9 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
   /** Replicates from any suitable member. */
   void replicate() {
     replicates = true;
-    if (!context.data().condition().lost().isEmpty()) {
+    if (context.data().condition().isLost()) {
       // healing chooses the source
-      context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
+      reportLost();
       return;
     }
     if (context.setup().mustCopy().getAsBoolean()) {
@@ -142,13 +144,31 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
   @Override
   public void standAside(boolean aside) {
     recovering.standAside(aside);
-    if (!context.setup().mustCopy().getAsBoolean() && !orders.isBusy()) {
+    Condition condition = context.data().condition();
+    isLastCopy = !aside && condition.isLost() && condition.isReadable();
+    if (orders.isBusy()) {
+      return;
+    }
+    if (condition.isLost()) {
+      reportLost();
+    } else if (!context.setup().mustCopy().getAsBoolean()) {
       recovering.reportState();
     }
   }
 
+  /** The last copy can be read, but never claims to have what it has acknowledged. */
+  private void reportLost() {
+    context.report(
+        new Event.DataStateChanged(
+            isLastCopy ? MemberState.SECONDARY : MemberState.STARTUP2, false, false));
+  }
+
   @Override
   public void copy(HealingSurvey.Plan plan) {
+    if (context.self().filter(Member::isArbiter).isPresent()) {
+      discard(plan);
+      return;
+    }
     if (!replicates) {
       return;
     }
@@ -161,6 +181,17 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
         outcome -> {
           healing.ended(plan, outcome == SyncRepair.Outcome.DONE);
           repaired(sync, outcome, plan.source());
+        });
+  }
+
+  /** An arbiter needs no data, so it begins again with empty files. */
+  private void discard(HealingSurvey.Plan plan) {
+    reopen(
+        context.setup().initialSync()::discard,
+        outcome -> {
+          context.opened();
+          healing.ended(plan, true);
+          orders.end();
         });
   }
 

@@ -36,6 +36,11 @@ public interface SyncRepair {
     begin(plan.source().host(), done);
   }
 
+  /** Replaces the damaged data of an arbiter by none. */
+  default void discard(Consumer<Outcome> done) {
+    throw new UnsupportedOperationException();
+  }
+
   /**
    * After {@link Outcome#DONE}: the entry up to which the oplog must be applied before the data may
    * be read, because they are older than what could be read here before.

@@ -53,9 +53,22 @@ public final class DirectoryStores implements StoreFiles {
           new ChronicleStableStore.Limits(offHeap, keys),
           directory.part("scratch").resolve("copies"));
     }
-    long blockCache = given > 0 ? given : MachineMemory.blockCacheBytes();
-    int openFiles = StoreSettings.openFilesOfBase(OpenFiles.ofProcess().max());
-    return store("base", path -> RocksStableStore.open(path, blockCache, openFiles));
+    return store("base", path -> RocksStableStore.open(path, blockCacheBytes(), openFiles()));
+  }
+
+  @Override
+  public StableStore damagedStore() throws IOException {
+    return store(
+        "base", path -> RocksStableStore.openDamaged(path, blockCacheBytes(), openFiles()));
+  }
+
+  private long blockCacheBytes() {
+    long given = options.cacheMegabytes() << 20;
+    return given > 0 ? given : MachineMemory.blockCacheBytes();
+  }
+
+  private static int openFiles() {
+    return StoreSettings.openFilesOfBase(OpenFiles.ofProcess().max());
   }
 
   @Override
@@ -71,6 +84,11 @@ public final class DirectoryStores implements StoreFiles {
   @Override
   public void setAside(Set<String> parts, Set<String> first) throws IOException {
     DamagedFiles.of(directory.path()).keep(parts, first);
+  }
+
+  @Override
+  public void discardStore() throws IOException {
+    FileTrees.delete(directory.part("base"));
   }
 
   @Override

@@ -94,42 +94,6 @@ class ScrubbedFilesTest {
   }
 
   @Test
-  void theLastCopyServesWhatItCanRead() throws IOException {
-    try (RunningServer server = RunningServer.start(directory, FAST);
-        RawClient client = server.client()) {
-      client.fill("c", 500, 1000);
-      flush(client);
-    }
-    Path table = largest("base", ".sst");
-    flip(table, 1000);
-    flip(largest("oplog", ".log"), 4200);
-    RunningServer server = RunningServer.start(directory, FAST);
-    try (NodeProcess process = server.process();
-        RawClient client = server.client()) {
-      Doc refused = client.run("test", Json.parse("{find: 'c', filter: {none: 1}}"));
-      assertThat(refused.get("code").int32()).isEqualTo(301);
-      assertThat(refused.get("errmsg").string()).contains("restore a backup");
-      client.ok("{update: 'c', updates: [{q: {_id: 499}, u: {$set: {n: 1}}}]}");
-      NodeData data = process.node().data();
-      assertThat(data.damage().all())
-          .extracting(Damage::file)
-          .contains(table.getFileName().toString(), "0000000000000001.log");
-      Eventually.until(
-          "a compaction has met it",
-          () -> {
-            client.run("test", Json.parse("{compact: 'c'}"));
-            client.run("test", Json.parse("{insert: 'd', documents: [{}]}"));
-            client.run("admin", Json.parse("{fsync: 1}"));
-            return data.condition().isFrozen();
-          });
-      assertThat(client.run("test", Json.parse("{insert: 'd', documents: [{}]}")).toString())
-          .contains("damaged");
-      assertThat(client.ok("{find: 'c', filter: {_id: 499}}").toString()).contains("499");
-    }
-    assertThat(table).exists();
-  }
-
-  @Test
   void filesThatComeAndGoRaiseNoAlarm() throws IOException {
     try (RunningServer server =
             RunningServer.start(directory, Map.of("scrubMBPerSec", "4", "scrubIntervalSecs", "1"));

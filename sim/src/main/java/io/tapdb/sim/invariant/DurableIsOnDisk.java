@@ -5,6 +5,7 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogDamagedException;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.sim.member.SimMember;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ public final class DurableIsOnDisk implements Invariant {
   public List<String> after(SimMember member) throws IOException {
     int run = member.listener().number();
     if (Integer.valueOf(run).equals(runs.put(member.place(), run))
-        || !member.node().data().damage().all().isEmpty()) {
+        || member.node().data().damage().has(Damage.Kind.OPLOG)) {
       return List.of();
     }
     OpTime durable = member.log().durable();

@@ -7,7 +7,6 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogCursor;
 import io.tapdb.oplog.OplogDamagedException;
-import io.tapdb.replica.sync.Soundness;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.io.IOException;
@@ -124,7 +123,7 @@ public final class LogMatching implements Invariant {
     copy.log = member.log();
     read(member, copy, problems);
     if (member.view().state() == MemberState.STARTUP2
-        || Soundness.of(member.node().data()).owes()) {
+        || member.node().data().condition().promised().isAfter(member.log().last())) {
       return; // a restarted initial sync
     }
     for (OpTime entry : before) {
@@ -161,6 +160,9 @@ public final class LogMatching implements Invariant {
     try {
       read(member, copy.last(), copy, problems);
     } catch (OplogDamagedException damaged) {
+      if (!member.wasLogDamaged()) {
+        throw damaged;
+      }
       // as if the log began after the damage, which a start has passed over
       copy.entries.clear();
       copy.entries.add(member.flushed());

@@ -24,6 +24,7 @@ final class HostDisks {
   final RottingStore rotting = new RottingStore(base);
   private final HeapStableStore localBase = new HeapStableStore();
   private final HeapRollbackFiles rollbackFiles = new HeapRollbackFiles();
+  boolean logDamaged;
   private int level;
   private int data;
 
@@ -49,6 +50,12 @@ final class HostDisks {
     @Override
     public StableStoreImport beginImport() {
       return rotting.beginImport();
+    }
+
+    @Override
+    public void discardStore() {
+      // only arbiters do that, whose stores are empty
+      rotting.rot(RottingStore.Rot.NONE);
     }
 
     @Override

@@ -301,6 +301,15 @@ public final class SimMember implements Endpoint {
     return disks.rotting;
   }
 
+  /** Notes that its oplog was damaged on purpose. */
+  public void logDamaged() {
+    disks.logDamaged = true;
+  }
+
+  public boolean wasLogDamaged() {
+    return disks.logDamaged;
+  }
+
   /** Whether the running node could not open its log, and has an empty one in its place. */
   public boolean hasLostLog() {
     return node.data().condition().lost().contains(Damage.Kind.OPLOG);

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Damages stores, oplogs, votes and copies. One member always stays sound, and one oplog at a time
- * is damaged: so each piece is sound somewhere, and the set has to heal without an operator.
+ * Damages stores, oplogs, votes and copies. One store always stays sound, and one oplog at a time
+ * is damaged, perhaps beside that store: so each piece is sound somewhere, and the set has to heal
+ * without an operator.
  */
 final class DamageFaults {
   private static final long SEARCH_MILLIS = 6000;
@@ -58,36 +59,43 @@ final class DamageFaults {
     return set.hosts.subList(0, set.plan.members() - (set.plan.arbiter() ? 1 : 0));
   }
 
-  /** A running member besides which another is sound, or null. */
+  /** A running member, or null. */
   private SimMember victim() {
     SimMember host =
         random.nextInt(3) == 0 ? set.primary() : members().get(random.nextInt(members().size()));
     return isFit(host) ? host : null;
   }
 
-  private boolean isFit(SimMember host) {
-    return host != null
-        && host.isRunning()
-        && !host.isPaused()
-        && !host.hasFailingDisk()
+  private static boolean isFit(SimMember host) {
+    return host != null && host.isRunning() && !host.isPaused() && !host.hasFailingDisk();
+  }
+
+  private boolean mayLoseLog(SimMember host) {
+    return withoutLog == null && !host.log().isEmpty() && leavesAStore(null, host);
+  }
+
+  /** Whether a sound store is left after more damage, which some sound oplog continues. */
+  private boolean leavesAStore(SimMember rotting, SimMember losingLog) {
+    return members().stream()
+        .filter(host -> host != rotting && !host.store().isRotten())
+        .anyMatch(host -> host != losingLog || isContinued(host));
+  }
+
+  private boolean isContinued(SimMember store) {
+    OpTime at = store.store().flushed();
+    return !at.equals(OpTime.NULL)
         && members().stream()
-            .anyMatch(other -> other != host && isSound(other) && canBeCopied(other));
+            .filter(host -> host != store && host.isRunning())
+            .anyMatch(host -> !host.log().first().isAfter(at) && !at.isAfter(host.log().last()));
   }
 
-  private boolean isSound(SimMember host) {
+  boolean isSound(SimMember host) {
     return !host.store().isRotten() && host != withoutLog;
-  }
-
-  /** One that has never flushed needs a majority before it has any files to offer. */
-  private static boolean canBeCopied(SimMember host) {
-    return host.isRunning()
-        && host.view().state().isReadable()
-        && !host.flushed().equals(OpTime.NULL);
   }
 
   private boolean rotStore() {
     SimMember host = victim();
-    if (host == null || host.store().isRotten()) {
+    if (host == null || host.store().isRotten() || !leavesAStore(host, withoutLog)) {
       return false;
     }
     set.coverage.count(Coverage.Event.STORE_DAMAGED);
@@ -112,11 +120,14 @@ final class DamageFaults {
 
   private boolean damageLog() throws IOException {
     SimMember host = victim();
-    if (host == null || withoutLog != null || host.log().isEmpty()) {
+    if (host == null || !mayLoseLog(host)) {
       return false;
     }
-    // without the mark of a clean stop, damage in the last write looks like a torn one
-    host.stop();
+    if (random.nextBoolean()) {
+      host.stop();
+    } else {
+      host.kill();
+    }
     List<String> used = usedSegments(host.logDisk());
     damage(host, random.nextBoolean() ? used.getLast() : used.get(random.nextInt(used.size())));
     injector.later(1, 3000, () -> processes.start(host));
@@ -131,6 +142,7 @@ final class DamageFaults {
   private void damage(SimMember host, String segment) throws IOException {
     set.coverage.count(Coverage.Event.LOG_DAMAGED);
     withoutLog = host;
+    host.logDamaged();
     MemoryDisk disk = host.logDisk();
     byte[] content = disk.content(segment);
     int end = content.length;
@@ -184,7 +196,7 @@ final class DamageFaults {
         1000,
         1800,
         () -> {
-          if (withoutLog == null && isFit(witness) && !witness.log().isEmpty()) {
+          if (isFit(witness) && mayLoseLog(witness)) {
             loseLog(witness);
             link(witness, primary, false);
           }
@@ -200,6 +212,7 @@ final class DamageFaults {
     set.coverage.count(Coverage.Event.WITNESS_LOST);
     host.kill();
     withoutLog = host;
+    host.logDamaged();
     host.logDisk().cut(usedSegments(host.logDisk()).getLast(), HEADER_BYTES + 8);
     processes.start(host);
   }

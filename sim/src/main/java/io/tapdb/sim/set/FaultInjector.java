@@ -62,6 +62,11 @@ final class FaultInjector {
     injectLater();
   }
 
+  /** Whether a host has none of the damage that was injected. */
+  boolean isSound(SimMember host) {
+    return damage == null || damage.isSound(host);
+  }
+
   /** Whether no damage that was injected is left. */
   boolean isAllHealed() {
     return damage == null || damage.isAllHealed();

@@ -88,7 +88,8 @@ final class RecoveryCheck {
   private void wipeStale() {
     for (SimMember host : set.hosts) {
       boolean stale = host.isRunning() && host.view().core().role().tooStale();
-      if (stale && set.othersHoldAll(host)) {
+      // damage has to heal without an operator
+      if (stale && set.othersHoldAll(host) && set.injector.isSound(host)) {
         host.kill();
         set.timeline.afterMillis(EMPTY_AFTER_MILLIS, set.operator.run(), () -> wipe(host));
       }

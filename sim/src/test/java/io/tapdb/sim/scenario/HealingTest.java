@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.election.VoteRecord;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.sim.member.RottingStore.Rot;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +53,21 @@ class HealingTest {
     member.node().data().damage().found(Damage.Kind.STORE, "1.sst", Damage.Notice.SCRUB, "a bit");
   }
 
+  /** Restarts a member whose oplog is cut; returns the name of that segment. */
+  private static String loseLog(TestMember member) {
+    member.kill();
+    String segment = member.logDisk().list().getFirst();
+    member.logDisk().cut(segment, 5000);
+    member.restart();
+    return segment;
+  }
+
+  private static void loseStore(TestMember member) {
+    member.kill();
+    member.rot(Rot.OPENING);
+    member.restart();
+  }
+
   private static Doc damage(TestMember member) {
     return member.ok("admin", "{serverStatus: 1}").get("damage").doc();
   }
@@ -59,12 +77,16 @@ class HealingTest {
   }
 
   private void awaitHealed(TestMember member) {
+    awaitHealed(set, member);
+  }
+
+  private static void awaitHealed(TestSet set, TestMember member) {
     set.until(
         () ->
             member.node().data().condition().healings().get() > 0
                 && member.node().data().damage().all().isEmpty()
-                && member.state().isReadable(),
-        30_000);
+                && (member.state().isReadable() || member.state() == MemberState.ARBITER),
+        60_000);
   }
 
   /** The first error that reading each document gives, or null. */
@@ -100,9 +122,7 @@ class HealingTest {
     third.rot(Rot.FLUSHES);
     insert(DOCUMENTS);
     awaitHealed(third);
-    second.kill();
-    second.rot(Rot.OPENING);
-    second.restart();
+    loseStore(second);
     awaitHealed(second);
     assertThat(second.documents("test", "c")).isEqualTo(primary.documents("test", "c"));
   }
@@ -125,10 +145,7 @@ class HealingTest {
     set.isolate(third, true);
     insert(DOCUMENTS);
     primary.kill();
-    second.kill();
-    String segment = second.logDisk().list().getFirst();
-    second.logDisk().cut(segment, 5000);
-    second.restart();
+    String segment = loseLog(second);
     set.isolate(third, false);
     set.advance(40_000);
     assertThat(set.writable()).isEmpty();
@@ -154,6 +171,73 @@ class HealingTest {
     set.advance(10_000);
     assertThat(damage(third).get("healings").int64()).isZero();
     assertThat(set.members()).allMatch(each -> each.state().isReadable());
+  }
+
+  @Test
+  void theLastCopiesTakeWritesThatTheyCannotFlush() {
+    set.members().forEach(each -> each.rot(Rot.FLUSHES));
+    insert(DOCUMENTS);
+    set.advance(5000);
+    assertThat(set.members()).allMatch(each -> healing(each).equals("noSource"));
+    insert(DOCUMENTS + 1);
+    second.kill();
+    second.restart();
+    set.until(() -> second.state().isReadable(), 5000);
+    assertThat(second.documents("test", "c")).hasSize(DOCUMENTS + 2);
+  }
+
+  @Test
+  void theLastCopiesCanBeReadWithoutTheirOplogs() {
+    set.members().forEach(TestMember::kill);
+    set.members().forEach(each -> each.logDisk().cut(each.logDisk().list().getFirst(), 5000));
+    set.members().forEach(TestMember::restart);
+    set.advance(40_000);
+    assertThat(set.writable()).isEmpty();
+    assertThat(healing(second)).isEqualTo("noSource");
+    assertThat(second.documents("test", "c")).hasSize(DOCUMENTS);
+    assertThat(second.run("local", "{find: 'oplog.rs'}").get("code").int32()).isEqualTo(13436);
+  }
+
+  @Test
+  void theStoreOfOneAndTheOplogsOfTheOthersAreEnough() {
+    loseLog(third);
+    loseStore(primary);
+    loseStore(second);
+    set.members().forEach(this::awaitHealed);
+    assertThat(set.primary().documents("test", "c")).hasSize(DOCUMENTS);
+  }
+
+  /** It knows of no committed entry, and cannot commit one without the others. */
+  @Test
+  void aSourceThatHasNeverFlushedHealsTheOthers() {
+    try (TestSet young = TestSet.of(3, Map.of("syncdelay", "3600")).initiate()) {
+      young.ok("test", "{insert: 'c', documents: [{}], writeConcern: {w: 3, j: true}}");
+      young.members().forEach(TestMember::kill);
+      young.member(1).rot(Rot.OPENING);
+      young.member(2).rot(Rot.OPENING);
+      young.members().forEach(TestMember::restart);
+      awaitHealed(young, young.member(1));
+      awaitHealed(young, young.member(2));
+      assertThat(young.member(2).documents("test", "c")).hasSize(1);
+    }
+  }
+
+  @Test
+  void anArbiterBeginsAgainWithItsVote() throws IOException {
+    try (TestSet pair = TestSet.of(2).initiate("arbiterOnly: true")) {
+      TestMember arbiter = pair.member(1);
+      VoteRecord vote = new MemberFiles(arbiter.logDisk()).vote();
+      loseStore(arbiter);
+      awaitHealed(pair, arbiter);
+      arbiter.node().data().damage().found(Damage.Kind.OPLOG, "1.log", Damage.Notice.SCRUB, "cut");
+      awaitHealed(pair, arbiter);
+      assertThat(new MemberFiles(arbiter.logDisk()).vote())
+          .isNotEqualTo(VoteRecord.NONE)
+          .isEqualTo(vote);
+      pair.member(0).kill();
+      pair.member(0).restart();
+      assertThat(pair.primary()).isEqualTo(pair.member(0));
+    }
   }
 
   @Test

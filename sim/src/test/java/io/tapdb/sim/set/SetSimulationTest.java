@@ -109,7 +109,11 @@ class SetSimulationTest {
   @Tag("full")
   void aSetHealsWithoutAnOperator() throws Exception {
     Coverage total = new Coverage();
-    List<Long> seeds = LongStream.rangeClosed(1, Long.getLong("seeds", 8)).boxed().toList();
+    LongStream onceFailed = LongStream.of(66);
+    List<Long> seeds =
+        LongStream.concat(LongStream.rangeClosed(1, Long.getLong("seeds", 8)), onceFailed)
+            .boxed()
+            .toList();
     run(seeds, seed -> SetSimulation.Settings.of(seed).with(SetSimulation.Feature.DAMAGE))
         .forEach(outcome -> total.add(outcome.coverage()));
     System.out.printf("sim: %d seeds with damage: %s%n", seeds.size(), total);

@@ -136,12 +136,31 @@ public final class RocksStableStore implements StableStore {
    * fail.
    */
   public static RocksStableStore openReadOnly(Path directory) throws IOException {
-    RocksOptions settings = new RocksOptions(READ_ONLY_CACHE_BYTES);
+    return openReadOnly(directory, new RocksOptions(READ_ONLY_CACHE_BYTES));
+  }
+
+  /** Opens a damaged store read-only. Tables that are cut or missing fail only their readers. */
+  public static RocksStableStore openDamaged(Path directory, long blockCacheBytes, int openFiles)
+      throws IOException {
+    RocksOptions settings = RocksOptions.forStableStore(blockCacheBytes, openFiles);
+    settings.options().setParanoidChecks(false).setSkipStatsUpdateOnDbOpen(true);
+    RocksStableStore store = openReadOnly(directory, settings);
+    store.compactor.end();
+    return store;
+  }
+
+  private static RocksStableStore openReadOnly(Path directory, RocksOptions settings)
+      throws IOException {
     settings.options().setCreateIfMissing(false);
     try {
       Path present = new StoreDirectories(directory).present();
       RocksDB db = RocksDB.openReadOnly(settings.options(), present.toString());
-      return new RocksStableStore(present, Method.FILES, settings, db, false);
+      try {
+        return new RocksStableStore(present, Method.FILES, settings, db, false);
+      } catch (RocksDBException unreadable) {
+        db.close();
+        throw unreadable;
+      }
     } catch (RocksDBException failure) {
       settings.close();
       throw RocksKeys.toIoException(failure);

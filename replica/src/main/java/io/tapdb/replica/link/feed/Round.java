@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.NodeData;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -67,6 +68,7 @@ final class Round {
 
   /** Whether this member has come as far as the reader, by the same history. */
   private boolean hasPosition() throws IOException {
+    Oplog log = context.data().history();
     OpTime after = position.after();
     if (!request.continues()) {
       return true;
@@ -77,7 +79,7 @@ final class Round {
       }
       throw historyLost();
     }
-    if (!context.data().oplog().has(after)) {
+    if (!log.has(after)) {
       throw historyLost();
     }
     return true;
