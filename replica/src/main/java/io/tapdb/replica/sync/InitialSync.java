@@ -2,9 +2,7 @@
 package io.tapdb.replica.sync;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.Replacement;
@@ -12,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -30,34 +27,26 @@ import java.util.function.Consumer;
 public final class InitialSync implements SyncRepair {
   private static final long OPEN_MILLIS = 5000;
   private static final long MAX_OPEN_MILLIS = 60_000;
-  private static final long ANSWER_MILLIS = 5000;
-  private static final int ANSWER_TRIES = 6;
-  private static final long PAUSE_MILLIS = 1000;
-  private static final long DISK_PAUSE_MILLIS = 5000;
   private static final long FROM_START_NANOS = 5_000_000_000L;
 
   private static final int CHUNK_BYTES = 2 << 20;
-  private static final long VERIFY_MILLIS = 60_000;
   private static final String USUAL_ADVICE = "Check the connection and the free disk space";
   private static final String DAMAGE_ADVICE =
       "Bring a member with sound data into the set, or restore a backup if there is none";
 
   private final SyncRepairContext context;
   private final int chunkBytes;
-  private final Executor loop;
-  private final PeerCalls calls;
+  private final SyncLoop loop;
   private final InitialSyncReports reports;
   private final InitialSyncMarker marker;
   private volatile OpTime readableFrom;
   private volatile HostPort begunFrom;
-  private volatile boolean stopped;
   private StableStoreImport target;
-  private CopyRun run;
+  private CheckpointTransfer transfer;
 
   /** Null unless the copy replaces damaged data. */
   private HealingSurvey.Plan healing;
 
-  private SourceOutage outage;
   private SourceOplogHold held;
   private long openMillis = OPEN_MILLIS;
   private volatile long fromStartUntil;
@@ -69,8 +58,7 @@ public final class InitialSync implements SyncRepair {
   InitialSync(SyncRepairContext context, int chunkBytes) {
     this.context = context;
     this.chunkBytes = chunkBytes;
-    this.loop = context.ports().threads().serial("initial sync");
-    this.calls = new PeerCalls(context.ports().peers(), loop);
+    this.loop = new SyncLoop(context.ports());
     this.reports = new InitialSyncReports(context);
     this.marker = new InitialSyncMarker(context.files());
     this.fromStartUntil = context.ports().clock().nanos() - 1;
@@ -153,7 +141,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void start(HostPort source, Consumer<Outcome> done) {
-    if (stopped) {
+    if (loop.isStopped()) {
       return;
     }
     reports.begins(source);
@@ -161,8 +149,8 @@ public final class InitialSync implements SyncRepair {
       held.stop();
       held = null;
     }
-    if (run != null && run.source().equals(source)) {
-      copy(done);
+    if (transfer != null && transfer.continues(source)) {
+      copy(source, done);
       return;
     }
     leave();
@@ -180,37 +168,29 @@ public final class InitialSync implements SyncRepair {
         healing == null && marker.entryToReach().equals(OpTime.NULL)
             ? target.formats()
             : CheckpointRequests.onlyFiles(target.formats());
-    calls.ask(
-        source,
-        CheckpointRequests.open(formats, context.data().levels().supported(), again),
-        openMillis,
-        reply -> {
-          openMillis = OPEN_MILLIS;
-          context.data().levels().raiseData(CheckpointRequests.level(reply));
-          OpTime logOnly = CheckpointRequests.logOnly(reply);
-          if (logOnly == null) {
-            opened(source, CheckpointRequests.Opened.read(reply), done);
-          } else {
-            followFromStart(logOnly, done);
-          }
-        },
-        failure -> notOpened(source, failure, done));
+    loop.calls()
+        .ask(
+            source,
+            CheckpointRequests.open(formats, context.data().levels().supported(), again),
+            openMillis,
+            reply -> {
+              openMillis = OPEN_MILLIS;
+              context.data().levels().raiseData(CheckpointRequests.level(reply));
+              OpTime logOnly = CheckpointRequests.logOnly(reply);
+              if (logOnly == null) {
+                opened(source, CheckpointRequests.Opened.read(reply), done);
+              } else {
+                followFromStart(logOnly, done);
+              }
+            },
+            failure -> notOpened(source, failure, done));
   }
 
-  /**
-   * Forgets the previous source; the files copied from it stay, because the next one may have the
-   * same.
-   */
   private void leave() {
-    if (run != null) {
-      run.stop();
-      tell(run.source(), CheckpointRequests.close(run.opened().id()));
-      run = null;
+    if (transfer != null) {
+      transfer.leave();
+      transfer = null;
     }
-  }
-
-  private void tell(HostPort to, Doc command) {
-    calls.ask(to, command, ANSWER_MILLIS, reply -> {}, failure -> {});
   }
 
   /**
@@ -264,106 +244,56 @@ public final class InitialSync implements SyncRepair {
 
   private void opened(HostPort source, CheckpointRequests.Opened opened, Consumer<Outcome> done) {
     if (new CopyInstallation(context, marker, healing).forgets(opened)) {
-      tell(source, CheckpointRequests.close(opened.id()));
+      loop.release(source, opened.id());
       tryAnother("its data on disk are older than the oplog of this member", done);
       return;
     }
     markIncomplete(source, opened.id());
     try {
-      run = new CopyRun(context, loop, source, opened, target, chunkBytes);
+      CopyRun run = new CopyRun(context, loop, source, opened, target, chunkBytes);
+      transfer = new CheckpointTransfer(context, loop, reports, run, target);
     } catch (IOException refused) {
       failed("the copy cannot be written: " + refused.getMessage(), done);
       return;
     }
     begunFrom = source;
-    long timeout = context.parameters().initialSyncTransientErrorRetryPeriodSeconds.get();
-    outage = new SourceOutage(now(), timeout * 1_000_000_000L);
     reports.opened(opened);
-    copy(done);
+    copy(source, done);
   }
 
-  private void copy(Consumer<Outcome> done) {
-    if (stopped) {
-      return;
-    }
-    CopyRun mine = run;
-    reports.copied(mine.progress(), outage);
-    run.go(
-        new CopyRun.Listener() {
+  private void copy(HostPort source, Consumer<Outcome> done) {
+    transfer.attempt(
+        new CheckpointTransfer.Ending() {
           @Override
-          public void received(int bytes) {
-            reports.received(bytes);
+          public void arrived(OpTime end) {
+            putInPlace(end, done);
           }
 
           @Override
-          public void moved() {
-            outage.ended(now());
-            reports.copied(mine.progress(), outage);
-          }
-
-          @Override
-          public void copied() {
-            askForEnd(ANSWER_TRIES, done);
-          }
-
-          @Override
-          public void unsound(IOException why) {
-            reject(why, done);
-          }
-
-          @Override
-          public void broken(CopyRun.Break why, String reason) {
-            breaksOff(why, reason, done);
+          public void failed(CheckpointTransfer.Failure how, String why) {
+            brokeOff(source, how, why, done);
           }
         });
   }
 
-  private void breaksOff(CopyRun.Break why, String reason, Consumer<Outcome> done) {
-    reports.copied(run.progress(), outage);
-    switch (why) {
+  private void brokeOff(
+      HostPort source, CheckpointTransfer.Failure how, String why, Consumer<Outcome> done) {
+    switch (how) {
       case GONE -> {
-        // it exists already, and unchanged parts need not be copied again
-        HostPort source = run.source();
-        run.stop();
-        run = null;
-        if (reports.attemptFailed(reason)) {
+        // the source makes another, of which unchanged parts need not be copied again
+        if (reports.attemptFailed(why)) {
           start(source, done);
         } else {
-          giveUp(reason, USUAL_ADVICE, done);
+          giveUp(why, USUAL_ADVICE, done);
         }
       }
-      case SILENCE -> {
-        if (outage.isTooLong(now())) {
-          begunFrom = null;
-          failed(reason, done);
-        } else {
-          again(PAUSE_MILLIS, () -> copy(done));
-        }
+      case SILENT -> {
+        begunFrom = null;
+        failed(why, done);
       }
-      case DAMAGED -> damaged(run.source(), reason, done);
-      case DISK -> again(DISK_PAUSE_MILLIS, () -> failed(reason, done));
+      case DAMAGED -> damaged(source, why, done);
+      case INTERRUPTED -> failed(why, done);
     }
-  }
-
-  /** Drops a file that has arrived damaged, and has the source look at its own. */
-  private void reject(IOException why, Consumer<Outcome> done) {
-    HostPort source = run.source();
-    leave();
-    if (!(why instanceof DamagedFileException file)) {
-      again(DISK_PAUSE_MILLIS, () -> failed("the copy cannot be read: " + why.getMessage(), done));
-      return;
-    }
-    try {
-      target.keep(file.file(), 0);
-    } catch (IOException refused) {
-      // the next attempt compares it with that of its source, and verifies it again
-    }
-    calls.ask(
-        source,
-        CheckpointRequests.verify(file.file()),
-        VERIFY_MILLIS,
-        sound -> damaged(source, SourceDamage.explain(file, null), done),
-        answer -> damaged(source, SourceDamage.explain(file, answer), done));
   }
 
   private void damaged(HostPort source, String why, Consumer<Outcome> done) {
@@ -372,56 +302,21 @@ public final class InitialSync implements SyncRepair {
     failed(source + " cannot be copied: " + why, DAMAGE_ADVICE, done);
   }
 
-  private void again(long afterMillis, Runnable task) {
-    context
-        .ports()
-        .workers()
-        .reserve()
-        .schedule(
-            afterMillis,
-            () ->
-                loop.execute(
-                    () -> {
-                      if (!stopped) {
-                        task.run();
-                      }
-                    }));
-  }
-
-  /**
-   * Asks for the end of the source's oplog. Until this member has reached it, its data may be older
-   * than what clients have already read here. Entries that are not durable at the source do not
-   * count, because they may be lost.
-   */
-  private void askForEnd(int tries, Consumer<Outcome> done) {
-    calls.ask(
-        run.source(),
-        OplogQuery.of(List.of()),
-        ANSWER_MILLIS,
-        reply -> putInPlace(OplogQuery.Answer.read(reply).durable(), done),
-        failure -> {
-          if (tries > 1) {
-            again(PAUSE_MILLIS, () -> askForEnd(tries - 1, done));
-          } else {
-            failed(failure.reason(), done);
-          }
-        });
-  }
-
   private void putInPlace(OpTime until, Consumer<Outcome> done) {
-    if (stopped) {
+    if (loop.isStopped()) {
       return;
     }
+    CopyRun run = transfer.run();
     new CopyInstallation(context, marker, healing)
         .run(
             run.source(),
             run.opened(),
             target,
             until,
-            readable -> loop.execute(() -> inPlace(readable, done)));
+            readable -> loop.execute(() -> inPlace(run, readable, done)));
   }
 
-  private void inPlace(OpTime until, Consumer<Outcome> done) {
+  private void inPlace(CopyRun run, OpTime until, Consumer<Outcome> done) {
     if (!context.data().isComplete() && !context.data().condition().isLost()) {
       throw new IllegalStateException(
           "the data are incomplete although everything has been copied");
@@ -433,9 +328,9 @@ public final class InitialSync implements SyncRepair {
     if (marker.entryToReach().equals(OpTime.NULL)) {
       marker.clear();
     }
-    held = new SourceOplogHold(context, loop, calls, run);
+    held = new SourceOplogHold(context, loop, loop.calls(), run);
     held.releaseAfter(until, this::caughtUp);
-    run = null;
+    transfer = null;
     done.accept(Outcome.DONE);
   }
 
@@ -470,7 +365,7 @@ public final class InitialSync implements SyncRepair {
   }
 
   private void failed(String why, String advice, Consumer<Outcome> done) {
-    if (stopped) {
+    if (loop.isStopped()) {
       return;
     }
     if (reports.attemptFailed(why)) {
@@ -502,11 +397,11 @@ public final class InitialSync implements SyncRepair {
 
   @Override
   public void stop() {
-    stopped = true;
+    loop.stop();
     loop.execute(
         () -> {
-          if (run != null) {
-            run.stop();
+          if (transfer != null) {
+            transfer.run().stop();
           }
         });
   }
