@@ -168,7 +168,7 @@ final class DirectoryReader implements AutoCloseable {
   }
 
   private StoredData stored(StoredFormat format) {
-    // its content is not shown, but a node does not start if it is unreadable
+    // its content is not shown, but it is damage if it is unreadable
     noting("local", () -> check("local", Damage.Kind.LOCAL_STORE), null);
     if (format != null && ServerOptions.MEMORY.equals(format.engine())) {
       return null;

@@ -67,7 +67,7 @@ final class TextReport {
     }
     return facts.log().refusal() == null
         ? "DAMAGED, see below"
-        : "DAMAGED, see below; a node does not start on this folder";
+        : "DAMAGED, see below; a node takes no writes with this oplog";
   }
 
   private void lastScrub() {

@@ -83,7 +83,7 @@ class TextReportTest {
     String report = TextReport.of(facts(null, 100, List.of(damage)));
     assertThat(report)
         .contains(
-            "DAMAGED, see below; a node does not start",
+            "DAMAGED, see below; a node takes no writes",
             "oplog/file 3, byte 77: it is torn",
             "last entry before it:  1734789000:1",
             "first entry after it:  1734789000:9",
