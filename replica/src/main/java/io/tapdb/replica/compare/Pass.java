@@ -82,7 +82,7 @@ record Pass(long number, long begun, Place place, long entries, List<Gap> gaps) 
     }
     if (known < all.size()) {
       all.set(known, new Gap(host, reason, all.get(known).first(), all.get(known).count() + 1));
-    } else if (all.size() < MAX_GAPS) {
+    } else if (all.size() < MAX_GAPS || all.stream().noneMatch(gap -> gap.host().equals(host))) {
       all.add(new Gap(host, reason, name, 1));
     }
     List<String> missed = Stream.concat(place.missed().stream(), Stream.of(host)).toList();

@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.Member;
+import io.tapdb.election.message.MemberState;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.KeyRange;
@@ -64,9 +65,9 @@ final class Walk {
     this.term = term;
   }
 
-  /** Whether the node is still the primary that began it. */
+  /** Whether the node is still the primary that began it; if not, it never is again. */
   boolean leads(SetView now) {
-    return now.isWritable() && now.term() == term;
+    return now.state() == MemberState.PRIMARY && now.term() == term;
   }
 
   void stepIn(long millis) {

@@ -83,6 +83,18 @@ class ComparisonCoreTest {
   }
 
   @Test
+  void manyReasonsOfOneMemberDoNotHideThatAnotherWasLeftOut() {
+    Pass.Place start = Pass.Place.startOf(Table.COLLECTIONS);
+    Pass pass = Pass.NONE;
+    for (int table = 0; table < 200; table++) {
+      pass = pass.at(start).without("a", "it cannot read file " + table, "c");
+    }
+    assertThat(pass.without("b", "it lags", "c").gaps())
+        .hasSize(101)
+        .anyMatch(gap -> gap.host().equals("b"));
+  }
+
+  @Test
   void aPassIsDueADayAfterTheLastButNotOnANodeThatHasJustStarted() {
     Pass running = Results.NONE.begunAt(10 * DAY).newest();
     Pass ended = running.at(null);

@@ -213,6 +213,17 @@ class ComparedEqualMembersTest {
     }
   }
 
+  @Test
+  void aPassOutlastsAStepDownThatFails() {
+    try (TestSet set = filled(2, "priority: 0")) {
+      begin(set);
+      set.advance(500);
+      Doc reply = set.primary().run("admin", "{replSetStepDown: 5, secondaryCatchUpPeriodSecs: 1}");
+      assertThat(reply.get("code").int32()).isEqualTo(262);
+      assertThat(leftOutOfEqual(set, end(set))).isEmpty();
+    }
+  }
+
   /** Why a member refuses a request for the state after that entry; empty if it answers. */
   private static String refusal(TestMember member, String setName, OpTime at, Doc table) {
     DocWriter request = new DocWriter().open(Comparison.RANGE_COMMAND).copyAll(table);

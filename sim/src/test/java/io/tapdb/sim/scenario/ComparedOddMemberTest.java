@@ -17,9 +17,12 @@ import static io.tapdb.sim.scenario.Pending.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.store.Tables;
+import io.tapdb.sim.member.OneEntry;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -86,6 +89,31 @@ class ComparedOddMemberTest {
       assertThat(differences(findings(compare(set)).getFirst()))
           .containsExactly("test.c 99" + lacking, "_id_ 0" + lacking, "k 10" + lacking);
       set.ok("test", "{drop: 'c'}");
+      assertThat(findings(compare(set))).isEmpty();
+    }
+  }
+
+  @Test
+  void aSurplusDocumentBeyondTheLastOfThePrimaryIsNamed() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember odd = secondary(set);
+      flush(set, odd);
+      Engine engine = odd.node().data().engine();
+      int table = engine.listings().catalog(C).find(C).recordTable();
+      byte[] surplus = Json.parse("{_id: 'surplus'}").toByteArray();
+      engine
+          .stableStore()
+          .flush(new OneEntry(table, Tables.recordKey(500), surplus), engine.flushed());
+      odd.kill();
+      odd.restart();
+      set.advance(5000);
+      Doc finding = findings(compare(set)).getFirst();
+      assertThat(finding.get("host").string()).isEqualTo(odd.toString());
+      assertThat(differences(finding))
+          .singleElement()
+          .asString()
+          .startsWith("test.c \"surplus\" [");
+      recopy(set, odd, "{resync: 1}");
       assertThat(findings(compare(set))).isEmpty();
     }
   }
