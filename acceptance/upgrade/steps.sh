@@ -123,4 +123,5 @@ compare_members() {
     at_member "$port" "$here/content.js" >"$set_directory/$port.content"
     diff "$set_directory/$leader.content" "$set_directory/$port.content" >&2 || fail "the members on $leader and $port differ"
   done
+  at_member "$leader" "$here/compare.js" || fail "the comparison of the members has failed"
 }

@@ -21,6 +21,9 @@ import io.tapdb.perf.set.TestCluster;
 import io.tapdb.sim.member.OneEntry;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,18 +34,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: members with logins and TLS name one changed document among a million, or among {@code
- * -Ddocuments}. Method: one bit is changed in the store of a stopped member, under a new checksum.
+ * Goal: members with logins and TLS name one changed document, also among a million or {@code
+ * -Ddocuments}, and {@code resync} mends it. Method: one bit is changed in the store of a stopped
+ * member, under a new checksum.
  */
-@Tag("release")
 class OddMemberTest {
   private static final int BATCH = 5000;
-  private static final int DOCUMENTS = Integer.getInteger("documents", 1_000_000);
 
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void oneChangedDocumentIsNamedUntilItsMemberIsRecopied() throws Exception {
+    findAndMend(300);
+  }
+
+  @Test
+  @Tag("release")
+  void soIsOneOfAMillion() throws Exception {
+    findAndMend(Integer.getInteger("documents", 1_000_000));
+  }
+
+  private void findAndMend(int documents) throws Exception {
     TestCa ca = TestCa.create(directory, "ca");
     SetAccess access =
         SetAccess.withLogins(directory)
@@ -55,20 +68,20 @@ class OddMemberTest {
     try (TestCluster set = TestCluster.start(directory, shape, access);
         TapClient client = set.connect("&w=3")) {
       TapCollection<Document> collection = client.database("test").collection("c");
-      for (int first = 0; first < DOCUMENTS; first += BATCH) {
+      for (int first = 0; first < documents; first += BATCH) {
         collection.insertMany(
-            IntStream.range(first, Math.min(first + BATCH, DOCUMENTS))
+            IntStream.range(first, Math.min(first + BATCH, documents))
                 .mapToObj(id -> new Document("_id", id).append("v", "value"))
                 .toList());
       }
       int odd = (set.awaitPrimary() + 1) % 3;
       set.admin(odd, new Document("fsync", 1));
       set.process(odd).stop();
-      int id = DOCUMENTS * 2 / 3;
+      int id = documents * 2 / 3;
       plant(set.dataDirectory(odd).resolve("base"), id + 1);
       set.startMember(odd);
 
-      Document finding = compare(set).getFirst();
+      Document finding = compare(set, documents).getFirst();
       assertThat(finding).containsEntry("host", set.host(odd));
       assertThat(finding.getList("differences", Document.class))
           .singleElement()
@@ -78,12 +91,18 @@ class OddMemberTest {
       assertThat(finding.getString("command")).contains("{resync: 1}", set.host(odd));
 
       set.admin(odd, new Document("resync", 1));
-      TestCluster.await(
-          "the copy",
-          Duration.ofMinutes(5),
-          () -> SetChecks.hasLogged(set, odd, "Replaced the data"));
+      TestCluster.await("the copy", Duration.ofMinutes(5), () -> isRecopied(set.log(odd)));
       SetChecks.awaitState(set, odd, "SECONDARY");
-      assertThat(compare(set)).isEmpty();
+      assertThat(compare(set, documents)).isEmpty();
+    }
+  }
+
+  /** Reads the file, since a member that is replacing its data refuses commands. */
+  private static boolean isRecopied(Path log) {
+    try {
+      return Files.readString(log, StandardCharsets.ISO_8859_1).contains("Replaced the data");
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
     }
   }
 
@@ -102,27 +121,33 @@ class OddMemberTest {
   }
 
   /** The differences after a pass that has left nothing out. */
-  private static List<Document> compare(TestCluster set) {
+  private static List<Document> compare(TestCluster set, int documents) {
     set.awaitHealthy();
     int primary = set.awaitPrimary();
-    TestCluster.await(
-        "the primary to see all members",
-        () ->
-            set.status(primary).getList("members", Document.class).stream()
-                .allMatch(each -> each.getInteger("state") == 1 || each.getInteger("state") == 2));
-    set.admin(primary, new Document("replSetCompare", 1));
     Document ask = new Document("replSetHealth", 1);
+    // the primary leaves a member out until a heartbeat has shown that it is back
     TestCluster.await(
-        "the end of the pass",
+        "a pass over all members",
         Duration.ofMinutes(10),
-        () -> !set.admin(primary, ask).get("comparison", Document.class).containsKey("running"));
+        () -> {
+          set.admin(primary, new Document("replSetCompare", 1));
+          TestCluster.await(
+              "the end of the pass",
+              Duration.ofMinutes(10),
+              () ->
+                  !set.admin(primary, ask)
+                      .get("comparison", Document.class)
+                      .containsKey("running"));
+          return last(set.admin(primary, ask)).getLong("notCompared") == 0;
+        });
     Document health = set.admin(primary, ask);
-    System.out.println(health.toJson());
-    Document last = health.get("comparison", Document.class).get("last", Document.class);
-    assertThat(last.getLong("notCompared")).isZero();
-    assertThat(last.getLong("entries")).isGreaterThan(2L * DOCUMENTS);
+    assertThat(last(health).getLong("entries")).isGreaterThan(2L * documents);
     return health.getList("problems", Document.class).stream()
         .filter(each -> each.getString("problem").equals("membersDiffer"))
         .toList();
+  }
+
+  private static Document last(Document health) {
+    return health.getEmbedded(List.of("comparison", "last"), Document.class);
   }
 }

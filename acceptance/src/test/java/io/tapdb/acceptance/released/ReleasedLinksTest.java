@@ -66,6 +66,9 @@ class ReleasedLinksTest {
         checkLinks(east.primary(), west.primary());
         checkReplica(east.primary(), west.primary());
       }
+      Document compared = west.compare();
+      assertThat(compared).containsEntry("differences", 0);
+      assertThat(compared.get("last", Document.class).getLong("entries")).isPositive();
       checkTakeover(west.primary());
       checkSpare(west);
       west.kill();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
@@ -111,6 +112,28 @@ final class RunningDirectories implements AutoCloseable {
         TestCluster.await("a member to catch up", () -> hasReached(member, last));
       }
     }
+  }
+
+  /** Has the members compare their data until a pass leaves nothing out; its {@code comparison}. */
+  Document compare() {
+    TapClient primary = primary();
+    run(primary, "admin", "{setParameter: 1, comparisonTimePercent: 100}");
+    Supplier<Document> state =
+        () -> run(primary, "admin", "{replSetHealth: 1}").get("comparison", Document.class);
+    TestCluster.await(
+        "a comparison of all members",
+        () -> {
+          Document now = state.get();
+          if (now.containsKey("running")) {
+            return false;
+          }
+          if (now.getEmbedded(List.of("last", "notCompared"), 1L) == 0) {
+            return true;
+          }
+          run(primary, "admin", "{replSetCompare: 1}");
+          return false;
+        });
+    return state.get();
   }
 
   private static boolean hasReached(TapClient member, BsonTimestamp last) {
