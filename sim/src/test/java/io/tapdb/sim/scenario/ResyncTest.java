@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ResyncTest {
   private static final String RESYNC = "{resync: 1}";
   private static final String NO_COPIES =
-      "{configureFailPoint: 'failCommand', data: {failCommands: ['_replSetCheckpoint'], errorCode: 2}, mode: '%s'}";
+      "{configureFailPoint: 'failCommand', data: {failCommands: ['_replSetCheckpoint'], errorCode: 2}, mode: 'alwaysOn'}";
 
   private static String refusal(int code, TestMember member, String command) {
     Doc reply = member.run("admin", command);
@@ -213,7 +213,7 @@ class ResyncTest {
     try (TestSet set = filled(3, "")) {
       TestMember member = secondary(set);
       List<String> before = member.documents("test", "c");
-      set.members().forEach(each -> each.ok("admin", NO_COPIES.formatted("alwaysOn")));
+      set.members().forEach(each -> each.ok("admin", NO_COPIES));
       member.ok("admin", RESYNC);
       set.advance(5000);
       assertThat(member.state().isReadable()).isFalse();
