@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
@@ -302,14 +303,14 @@ public final class Engine implements AutoCloseable {
   }
 
   /** Refuses writes and entries from now on, because a store is damaged; reads go on. */
-  public void freeze() {
-    replicated.lane().freeze();
+  public void freeze(ErrorCode code) {
+    replicated.lane().freeze(code);
     freezeLocal();
   }
 
   /** The same for the data that are not replicated. */
   public void freezeLocal() {
-    local.lane().freeze();
+    local.lane().freeze(ErrorCode.DATA_CORRUPTION_DETECTED);
   }
 
   /** Whether there are no reads or plans in progress; checked before the stores are closed. */

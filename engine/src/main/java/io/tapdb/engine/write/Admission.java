@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.write;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.store.VersionStore;
 
@@ -16,7 +17,7 @@ final class Admission {
   private volatile boolean diskFull;
   private volatile boolean held;
   private volatile boolean closed;
-  private volatile boolean damaged;
+  private volatile ErrorCode damaged;
 
   Admission(VersionStore store, Journal journal, WriteGateHolder leadership) {
     this.store = store;
@@ -43,13 +44,15 @@ final class Admission {
     held = false;
   }
 
-  /** Makes damage the reason that is given once it is closed. */
-  void damaged() {
-    damaged = true;
+  /** Makes damage the reason that is given once it is closed; the first code stays. */
+  synchronized void damaged(ErrorCode code) {
+    if (damaged == null) {
+      damaged = code;
+    }
   }
 
   TapdbException whyClosed() {
-    return damaged ? Refusals.damaged() : Refusals.shuttingDown();
+    return damaged != null ? Refusals.damaged(damaged) : Refusals.shuttingDown();
   }
 
   boolean isClosed() {

@@ -352,9 +352,9 @@ public final class CommitLane implements Writer {
     resume();
   }
 
-  /** Refuses every write from now on, because the store is damaged. */
-  public void freeze() {
-    admission.damaged();
+  /** Refuses every write from now on with that error, because the store is damaged. */
+  public void freeze(ErrorCode code) {
+    admission.damaged(code);
     close();
   }
 
@@ -412,11 +412,11 @@ public final class CommitLane implements Writer {
     }
     // first, so that nothing half done is flushed
     onFault.accept(failure);
-    freeze();
+    freeze(ErrorCode.INTERRUPTED_AT_SHUTDOWN);
     switch (item) {
-      case WriteJob<?> job -> job.failed(Refusals.damaged());
-      case TransactionStatement<?> statement -> statement.fail(Refusals.damaged());
-      case OplogBatch batch -> batch.fail(Refusals.damaged());
+      case WriteJob<?> job -> job.failed(admission.whyClosed());
+      case TransactionStatement<?> statement -> statement.fail(admission.whyClosed());
+      case OplogBatch batch -> batch.fail(admission.whyClosed());
       case LaneItem.Errand errand -> {}
     }
   }

@@ -13,9 +13,9 @@ final class Refusals {
   }
 
   /** Has the code of a shutdown, after which drivers try another member. */
-  static TapdbException damaged() {
+  static TapdbException damaged(ErrorCode code) {
     return new TapdbException(
-        ErrorCode.INTERRUPTED_AT_SHUTDOWN,
+        code,
         "this node writes no more, because its files are damaged; serverStatus().damage names them."
             + " Unless another member has the data, restore a backup or export what can be read");
   }

@@ -145,7 +145,7 @@ public final class NodeData {
     maintenance.oplogLimits(opening.limits());
     now = OpenData.start(opening, journal, maintenance, ports, this::durable);
     if (condition.isStuck()) {
-      now.freeze();
+      now.freeze(settings.isMember());
     } else if (condition.lost().contains(Damage.Kind.LOCAL_STORE)) {
       engine.freezeLocal();
     }
@@ -182,7 +182,7 @@ public final class NodeData {
       now.engine().freezeLocal();
     } else {
       condition.freeze();
-      now.freeze();
+      now.freeze(settings.isMember());
     }
     damage.met(failure, noticedBy);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.data;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.engine.Engine;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -35,10 +36,15 @@ record OpenData(
     return new OpenData(opened.engine(), opened.oplog(), journal, maintenance, committer, flusher);
   }
 
-  /** Lets nothing change any more but the oplog, which takes entries of other members. */
-  void freeze() {
+  /**
+   * Lets nothing change any more but the oplog, which takes entries of other members.
+   *
+   * @param isMember whether drivers are to look for another node; that interrupts their reads too
+   */
+  void freeze(boolean isMember) {
     maintenance.freeze();
-    engine.freeze();
+    engine.freeze(
+        isMember ? ErrorCode.INTERRUPTED_AT_SHUTDOWN : ErrorCode.DATA_CORRUPTION_DETECTED);
   }
 
   /** Stops committer and flusher, without their last round. */

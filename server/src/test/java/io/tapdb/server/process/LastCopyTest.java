@@ -131,7 +131,8 @@ class LastCopyTest {
     serve(
         (client, data) -> {
           assertThat(client.ok("{find: 'c', filter: {_id: 499}}").toString()).contains("499");
-          assertThat(run(client, INSERT).toString()).contains("restore a backup");
+          assertThat(run(client, INSERT).toString())
+              .contains("DataCorruptionDetected", "restore a backup");
           assertMeetsDamage(client.run("local", Json.parse("{find: 'oplog.rs'}")));
         });
     assertThat(segment()).hasSize(5000);
