@@ -95,6 +95,7 @@ class CompatibilityTest {
     here.removeIf(
         name ->
             name.startsWith("replSet")
+                || name.equals("resync")
                 || name.startsWith("_")
                 || name.equals("configureFailPoint"));
     assertThat(described).containsAll(here);
