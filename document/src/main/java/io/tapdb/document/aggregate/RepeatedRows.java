@@ -7,7 +7,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ExpressionText;
-import io.tapdb.document.filter.SearchFilters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +42,7 @@ final class RepeatedRows implements AutoCloseable {
   /** The results of a pipeline; those of the read before must be closed. */
   Rows read(Pipeline pipeline) {
     List<Stage> stages = pipeline.stages();
-    int same = givenUp || pipeline.hasSource() || searches(stages) ? 0 : sameStages(stages);
+    int same = givenUp || pipeline.hasSource() ? 0 : sameStages(stages);
     if (same == 0) {
       close();
       return context.collections().read(collection, pipeline);
@@ -75,13 +74,6 @@ final class RepeatedRows implements AutoCloseable {
     Value now = Value.arrayOf(same);
     described = described == null ? now : described;
     return described.sameBytes(now) ? same.size() : 0;
-  }
-
-  /** The stages after a search may need what it knows of each row. */
-  private static boolean searches(List<Stage> stages) {
-    return !stages.isEmpty()
-        && stages.getFirst() instanceof Match match
-        && !SearchFilters.of(match.filter()).isEmpty();
   }
 
   /** Passes rows on, and keeps them if all are read and fit. */

@@ -77,6 +77,11 @@ public record Candidate(
     return hasOnlyKeys(rows);
   }
 
+  /** Whether it reads no documents at all. */
+  public boolean isCovered() {
+    return !fetchesLate && findsByKeys();
+  }
+
   private static boolean hasOnlyKeys(PlanNode step) {
     for (PlanNode way : step.alternatives()) {
       List<PlanNode> inputs = way.inputs();

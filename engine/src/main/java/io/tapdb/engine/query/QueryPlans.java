@@ -65,7 +65,9 @@ public final class QueryPlans {
     Planner planner = planner(query, reader);
     List<Candidate> candidates = planner.candidates(joins != null);
     Candidate first = candidates.getFirst();
-    Candidate hashed = joins == null ? null : joins.plan(planner, first.isScan(), reader);
+    // a hash table is made of documents
+    Candidate hashed =
+        joins == null || first.isCovered() ? null : joins.plan(planner, first.isScan(), reader);
     if (hashed != null || candidates.size() == 1) {
       return QueryPlan.of(hashed == null ? first : hashed);
     }

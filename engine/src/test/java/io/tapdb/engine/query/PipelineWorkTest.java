@@ -204,4 +204,28 @@ class PipelineWorkTest {
         {$limit: 40}, {$lookup: {from: "c", localField: "g", foreignField: "g", as: "j"}}, {$project: {n: {$size: "$j"}}} | 40 | 900 | 1600
         """);
   }
+
+  @Test
+  void aJoinThatNeedsOnlyKeysBuildsNoTable() {
+    examines(
+        """
+        {$limit: 20}, {$lookup: {from: "c", localField: "a", foreignField: "g", pipeline: [{$count: "n"}], as: "j"}} | 20 | 740 | 20
+        """);
+  }
+
+  @Test
+  void aSearchBeforeTheFirstVariableOfAJoinRunsOnce() {
+    engine.insert(List.of(Json.parse("{_id: -1, w: 'tea'}"), Json.parse("{_id: -2, w: 'tea'}")));
+    engine.createIndex("{key: {w: 'text'}}");
+    String join =
+        "[{$limit: 20}, {$lookup: {from: 'c', as: 'j', let: {a: '$a'}, pipeline: [{$match: {$text:"
+            + " {$search: 'tea'}}}, %s]}}, {$match: {'j.1.s': {$gt: 0}}}]";
+    ExaminedWork work = new ExaminedWork();
+    String scoredBefore = join.formatted("{$set: {s: {$meta: 'textScore'}}}, {$set: {q: '$$a'}}");
+    assertThat(work.aggregate(engine, TestEngine.pipeline(scoredBefore, Value.MISSING)))
+        .hasSize(20);
+    assertThat(work.documents).isLessThanOrEqualTo(22);
+    String scoredAfter = join.formatted("{$set: {q: '$$a', s: {$meta: 'textScore'}}}");
+    assertThat(engine.aggregate(scoredAfter, Value.MISSING)).hasSize(20);
+  }
 }
