@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "against",
-    description = "Compares this build with another one: YCSB, inserts, failover and copies.",
+    description = "Compares this build with another one: YCSB, a query, inserts, failover, copies.",
     mixinStandardHelpOptions = true)
 public final class AgainstBenchmark implements Callable<Integer> {
   private static final String THIS = "this";
@@ -59,7 +59,7 @@ public final class AgainstBenchmark implements Callable<Integer> {
   @Option(names = "--workloads", split = ",", description = "some of A,B,C,D,E,F (default: all)")
   private List<CoreMix> workloads = List.of(CoreMix.values());
 
-  @Option(names = "--threads", split = ",", description = "of YCSB (default: 16,64)")
+  @Option(names = "--threads", split = ",", description = "of YCSB and NEWEST (default: 16,64)")
   private List<Integer> threads = List.of(16, 64);
 
   @Option(names = "--records", description = "of YCSB (default: 100000)")
@@ -99,12 +99,19 @@ public final class AgainstBenchmark implements Callable<Integer> {
   enum Part {
     /** YCSB's workloads, one after another on one node of each build. */
     YCSB,
+    /** A user's newest ten orders, on one node of each build. */
+    NEWEST,
     /** Inserts with {@code w: majority} into a set of three. */
     INSERTS,
     /** The time without acknowledged writes when the primary is killed. */
     FAILOVER,
     /** A backup and an initial sync of documents that hardly compress. */
     COPIES
+  }
+
+  /** A measurement on a node of each build. */
+  private interface OnNodes {
+    void run(NodeUnderTest ours, NodeUnderTest theirs) throws IOException, InterruptedException;
   }
 
   /** A measurement on a set of each build. */
@@ -124,7 +131,10 @@ public final class AgainstBenchmark implements Callable<Integer> {
     report = options.report("against");
     report.fact("launcher", other());
     if (parts.contains(Part.YCSB)) {
-      ycsb();
+      onNodes(this::ycsb);
+    }
+    if (parts.contains(Part.NEWEST)) {
+      onNodes(this::newest);
     }
     if (parts.contains(Part.INSERTS)) {
       onSets(this::inserts);
@@ -142,26 +152,45 @@ public final class AgainstBenchmark implements Callable<Integer> {
     return launcher.toAbsolutePath().toString();
   }
 
-  private void ycsb() throws IOException, InterruptedException {
+  private void onNodes(OnNodes measurement) throws IOException, InterruptedException {
     try (TemporaryDirectory directory = TemporaryDirectory.of("against");
-        NodeUnderTest thisNode = NodeUnderTest.start(directory.path().resolve(THIS));
-        NodeUnderTest otherNode = NodeUnderTest.start(other(), directory.path().resolve(OTHER))) {
-      YcsbTable ours = new YcsbTable(thisNode.client(), records);
-      YcsbTable theirs = new YcsbTable(otherNode.client(), records);
-      for (CoreMix mix : workloads) {
-        ours.switchTo(mix);
-        theirs.switchTo(mix);
-        warm(
-            mix == workloads.getFirst() ? warmUp : warmUp / 5,
-            () -> ours.rate(threads.getLast(), seconds),
-            () -> theirs.rate(threads.getLast(), seconds));
-        for (int each : threads) {
-          compareRates(
-              "YCSB " + mix + ", " + each + " threads",
-              new Side(() -> ours.rate(each, seconds), thisNode::cpuTime),
-              new Side(() -> theirs.rate(each, seconds), otherNode::cpuTime));
-        }
+        NodeUnderTest ours = NodeUnderTest.start(directory.path().resolve(THIS));
+        NodeUnderTest theirs = NodeUnderTest.start(other(), directory.path().resolve(OTHER))) {
+      measurement.run(ours, theirs);
+    }
+  }
+
+  private void ycsb(NodeUnderTest thisNode, NodeUnderTest otherNode)
+      throws IOException, InterruptedException {
+    YcsbTable ours = new YcsbTable(thisNode.client(), records);
+    YcsbTable theirs = new YcsbTable(otherNode.client(), records);
+    for (CoreMix mix : workloads) {
+      ours.switchTo(mix);
+      theirs.switchTo(mix);
+      warm(
+          mix == workloads.getFirst() ? warmUp : warmUp / 5,
+          () -> ours.rate(threads.getLast(), seconds),
+          () -> theirs.rate(threads.getLast(), seconds));
+      for (int each : threads) {
+        compareRates(
+            "YCSB " + mix + ", " + each + " threads",
+            new Side(() -> ours.rate(each, seconds), thisNode::cpuTime),
+            new Side(() -> theirs.rate(each, seconds), otherNode::cpuTime));
       }
+    }
+  }
+
+  private void newest(NodeUnderTest thisNode, NodeUnderTest otherNode)
+      throws IOException, InterruptedException {
+    NewestOrders ours = new NewestOrders(thisNode.client());
+    NewestOrders theirs = new NewestOrders(otherNode.client());
+    int most = threads.getLast();
+    warm(warmUp, () -> ours.rate(most, seconds), () -> theirs.rate(most, seconds));
+    for (int each : threads) {
+      compareRates(
+          "a user's newest 10, " + each + " threads",
+          new Side(() -> ours.rate(each, seconds), thisNode::cpuTime),
+          new Side(() -> theirs.rate(each, seconds), otherNode::cpuTime));
     }
   }
 
