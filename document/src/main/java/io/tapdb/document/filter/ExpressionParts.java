@@ -223,12 +223,17 @@ final class ExpressionParts {
     return otherwise.isArray() && otherwise.doc().isEmpty() ? operands.doc().get("0") : array;
   }
 
-  /** The field that an operand names; null if it is anything else. */
+  /** The field that an operand names, or that constants choose; null if it is anything else. */
   private FieldComparison.Field field(Value operand) {
-    if (!operand.isString() || !isVariable(operand)) {
+    boolean chooses =
+        operand.isDocument() && (operand.doc().has("$cond") || operand.doc().has("$switch"));
+    if (!chooses && !(operand.isString() && isVariable(operand))) {
       return null;
     }
     Expression value = ExpressionParser.parse(operand, context);
+    if (chooses && value.topField() == null) {
+      return null;
+    }
     Dependencies read = new Dependencies();
     value.addDependencies(read);
     return read.paths().size() == 1

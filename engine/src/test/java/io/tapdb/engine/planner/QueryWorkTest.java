@@ -90,6 +90,7 @@ class QueryWorkTest {
         {$expr: {$not: [{$gte: ["$$ROOT.at", 3]}]}} | 3 | 3 | 3
         {$expr: {$or: [{$eq: ["$at", 0]}, {$and: [{$lt: ["$at", 3]}, {$divide: [1, "$at"]}]}]}} | 3 | 3 | 3
         {$expr: {$in: ["gold", {$ifNull: ["$tags", []]}]}} | 8 | 8 | 8
+        {$expr: {$eq: [{$cond: [false, "$x", "$at"]}, 5]}} | 1 | 1 | 1
         {$expr: {$eq: ["$tags", "gold"]}} | 0 | 8 | 8
         """);
   }
