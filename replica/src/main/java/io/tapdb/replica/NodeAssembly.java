@@ -13,6 +13,7 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.auth.access.UserDirectoryCache;
 import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.BsonDocuments;
@@ -108,7 +109,9 @@ final class NodeAssembly {
     }
     this.failPoints = new FailPoints(ports.random());
     NodeMemory memory = NodeMemory.of(settings.limits().memory());
-    this.data = NodeData.open(ports, settings, files, rules.transactions(), memory);
+    this.data =
+        NodeData.open(
+            ports, settings, files, rules.transactions(), memory, UserDirectoryCache::tryReading);
     this.operations = new OperationRegistry(ports.clock(), memory);
     this.cursors =
         new Cursors(

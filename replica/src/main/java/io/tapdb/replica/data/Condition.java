@@ -49,11 +49,13 @@ public final class Condition {
   private volatile Set<Damage.Kind> lost = Set.of();
   private volatile boolean frozen;
   private volatile boolean readable;
+  private volatile boolean openedInPart;
   private volatile OpTime promised = OpTime.NULL;
   private volatile Healing healing = Healing.NONE;
   private volatile List<String> odd = List.of();
 
-  void opened(Set<Damage.Kind> without, boolean hasData, boolean hasMetDamage) {
+  void opened(Set<Damage.Kind> without, boolean inPart, boolean hasData, boolean hasMetDamage) {
+    openedInPart = inPart;
     lost = Set.copyOf(without);
     readable = hasData;
     frozen = hasMetDamage;
@@ -67,6 +69,11 @@ public final class Condition {
   /** Whether the stable store or the oplog could not be opened. */
   public boolean isLost() {
     return lost.contains(Damage.Kind.STORE) || lost.contains(Damage.Kind.OPLOG);
+  }
+
+  /** Whether damage has kept the stable store or the oplog from being opened as usual. */
+  public boolean isOpenedInPart() {
+    return openedInPart;
   }
 
   /** Whether the engine shows a state that the data once had, whatever is lost. */

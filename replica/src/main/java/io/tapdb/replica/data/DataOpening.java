@@ -53,8 +53,16 @@ final class DataOpening {
       DamageRecord damage,
       Condition condition) {}
 
-  /** What an engine is connected to. */
-  record Hooks(OplogJournal journal, FormatGate gate, Consumer<Throwable> onFault) {}
+  /**
+   * What an engine is connected to.
+   *
+   * @param essentials reads what the node cannot run without; damage there costs the store
+   */
+  record Hooks(
+      OplogJournal journal,
+      FormatGate gate,
+      Consumer<Engine> essentials,
+      Consumer<Throwable> onFault) {}
 
   private final NodePorts ports;
   private final NodeSettings settings;
@@ -105,7 +113,7 @@ final class DataOpening {
       close();
       throw failures.get(Damage.Kind.OPLOG);
     }
-    lasting.condition().opened(lost, hasData, frozen);
+    lasting.condition().opened(lost, keepsStore(), hasData, frozen);
     if (hasData && lasting.condition().isStuck()) {
       ports
           .log()
@@ -130,6 +138,7 @@ final class DataOpening {
       open();
       replay();
       readSettings();
+      hooks.essentials().accept(engine);
       return true;
     } catch (IOException | DamagedDataException failed) {
       close();

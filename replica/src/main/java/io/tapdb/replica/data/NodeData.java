@@ -100,6 +100,7 @@ public final class NodeData {
    * @param files the small files of the member
    * @param rules what keeps transactions apart
    * @param accounts where the memory of the data is charged
+   * @param essentials reads what the node cannot start without
    * @throws IOException if something on disk is damaged, missing or inconsistent; the message says
    *     what to do
    */
@@ -108,14 +109,15 @@ public final class NodeData {
       NodeSettings settings,
       MemberFiles files,
       TransactionRules rules,
-      NodeMemory accounts)
+      NodeMemory accounts,
+      Consumer<Engine> essentials)
       throws IOException {
     NodeData data = new NodeData(ports, settings, files, rules, accounts);
-    data.open();
+    data.open(essentials);
     return data;
   }
 
-  private void open() throws IOException {
+  private void open(Consumer<Engine> essentials) throws IOException {
     OplogJournal journal = new OplogJournal(() -> appendListener);
     DataOpening opening =
         new DataOpening(
@@ -123,7 +125,10 @@ public final class NodeData {
             settings,
             new DataOpening.Lasting(engineSettings, memory, levels, damage, condition),
             new DataOpening.Hooks(
-                journal, formatGate, failure -> freezeOrStop(failure, Damage.Notice.WRITE)),
+                journal,
+                formatGate,
+                essentials,
+                failure -> freezeOrStop(failure, Damage.Notice.WRITE)),
             files);
     past = opening.past();
     opening.run();
@@ -392,7 +397,7 @@ public final class NodeData {
                 OpTime last = now.oplog().last();
                 change.make(now.oplog());
                 now.oplog().close();
-                open();
+                open(engine -> {});
                 if (condition.lost().contains(Damage.Kind.OPLOG)) {
                   condition.promise(last);
                 }

@@ -33,7 +33,7 @@ final class Healing {
   private static final long PAUSE_NANOS = 200_000_000;
   private static final int MAX_PAUSES = 300;
 
-  /** How long a member without its oplog looks for a source before it serves what it has. */
+  /** How long a member that has started damaged looks for a source before it serves what it has. */
   private static final long SEARCH_NANOS = 10_000_000_000L;
 
   /** Does what has been decided. */
@@ -72,6 +72,7 @@ final class Healing {
     this.budget = new HealingBudget(context.setup().ports());
     this.resync = new Resync(context);
     this.nextNanos = context.nowNanos();
+    this.aside = condition.isOpenedInPart();
   }
 
   /** What this member may do in elections now. A frozen primary is better than none. */
@@ -167,7 +168,7 @@ final class Healing {
     Optional<HealingSurvey.Plan> plan = survey.plan(failed);
     long allowed = context.parameters().maxHealingsPerDay.get();
     hasSuccessor = survey.hasSuccessor();
-    boolean searches = isSearching(plan.isPresent()) && condition.isLost();
+    boolean searches = isSearching(plan.isPresent()) && condition.isOpenedInPart();
     standAside(searches || (plan.isPresent() && (allowed > 0 || condition.isStuck())));
     context.report(new Event.Tick());
     Condition.Healing next = stateFor(plan, allowed);
@@ -197,7 +198,7 @@ final class Healing {
   private boolean isSearching(boolean hasSource) {
     long since = withoutSourceSince.orElse(context.nowNanos());
     withoutSourceSince = hasSource ? OptionalLong.empty() : OptionalLong.of(since);
-    return hasSource || context.nowNanos() - since < SEARCH_NANOS;
+    return !hasSource && context.nowNanos() - since < SEARCH_NANOS;
   }
 
   private Condition.Healing stateFor(Optional<HealingSurvey.Plan> plan, long allowed) {

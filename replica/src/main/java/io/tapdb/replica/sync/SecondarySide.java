@@ -52,6 +52,8 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
 
   /** The data have been opened for the first time. */
   void opened() {
+    // as its healing does, until it knows that there is no sound member
+    recovering.standAside(context.data().condition().isOpenedInPart());
     OpTime until = context.data().catchingUpTo();
     if (!until.equals(OpTime.NULL)) {
       recovering.readableFrom(until, MemberState.STARTUP2);

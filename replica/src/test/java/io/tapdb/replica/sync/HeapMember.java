@@ -144,7 +144,8 @@ final class HeapMember implements DirectPeers.Party {
                   AccessSettings.OFF),
               files,
               TransactionRules.SOUND,
-              NodeMemory.of(MemoryShares.ofHeap(256L << 20)));
+              NodeMemory.of(MemoryShares.ofHeap(256L << 20)),
+              engine -> {});
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
     }

@@ -107,7 +107,8 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
               settings,
               new MemberFiles(disk),
               TransactionRules.SOUND,
-              NodeMemory.of(settings.limits().memory()));
+              NodeMemory.of(settings.limits().memory()),
+              engine -> {});
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

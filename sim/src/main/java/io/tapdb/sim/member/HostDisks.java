@@ -53,6 +53,11 @@ final class HostDisks {
     }
 
     @Override
+    public StableStore damagedStore() throws IOException {
+      return rotting.openDamaged();
+    }
+
+    @Override
     public void discardStore() {
       // only arbiters do that, whose stores are empty
       rotting.rot(RottingStore.Rot.NONE);

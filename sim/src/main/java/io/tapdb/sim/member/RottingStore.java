@@ -31,7 +31,9 @@ public final class RottingStore implements StableStore {
     UNREAD,
     READS,
     FLUSHES,
-    OPENING
+    OPENING,
+    /** At an ordinary opening, and by flushes after one that tolerates it. */
+    MISSING_TABLE
   }
 
   private final HeapStableStore sound;
@@ -63,6 +65,12 @@ public final class RottingStore implements StableStore {
 
   /** Opens it. */
   StableStore open() throws IOException {
+    failIf(rot == Rot.MISSING_TABLE);
+    return openDamaged();
+  }
+
+  /** Opens what can be read of it. */
+  StableStore openDamaged() throws IOException {
     failIf(rot == Rot.OPENING);
     return this;
   }
@@ -90,7 +98,7 @@ public final class RottingStore implements StableStore {
 
   @Override
   public void flush(Entries sorted, OpTime upTo) throws IOException {
-    failIf(rot == Rot.FLUSHES);
+    failIf(rot == Rot.FLUSHES || rot == Rot.MISSING_TABLE);
     sound.flush(sorted, upTo);
   }
 

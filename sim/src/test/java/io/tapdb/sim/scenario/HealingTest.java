@@ -198,6 +198,20 @@ class HealingTest {
     assertThat(second.run("local", "{find: 'oplog.rs'}").get("code").int32()).isEqualTo(13436);
   }
 
+  /** Clients would meet the damage before it has heard from the others. */
+  @Test
+  void aMemberThatStartsDamagedServesOnlyAfterItHasLookedForASource() {
+    set.isolate(second, true);
+    second.kill();
+    second.rot(Rot.MISSING_TABLE);
+    second.restart();
+    set.advance(5000);
+    assertThat(second.state()).isEqualTo(MemberState.RECOVERING);
+    set.until(() -> second.state().isReadable(), 10_000);
+    set.isolate(second, false);
+    awaitHealed(second);
+  }
+
   @Test
   void theStoreOfOneAndTheOplogsOfTheOthersAreEnough() {
     loseLog(third);

@@ -3,6 +3,7 @@ package io.tapdb.replica.auth.access;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.Engine;
 import io.tapdb.engine.SystemCollections;
 import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.data.NodeData;
@@ -33,6 +34,12 @@ public final class UserDirectoryCache {
     this.data = data;
     this.log = log;
     load(0, Map.of());
+  }
+
+  /** Throws if the users and roles are damaged. A node must not take that for having none. */
+  public static void tryReading(Engine engine) {
+    var unused =
+        engine.system().read(Operation.UNSTOPPABLE, stored -> new UserDirectory(stored, 0));
   }
 
   /** The users and roles as they were last read. */
