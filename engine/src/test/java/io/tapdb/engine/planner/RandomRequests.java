@@ -140,7 +140,8 @@ final class RandomRequests {
       case 7, 8 -> "$ne: " + one("null", scalar(), value(1, true));
       case 9 -> "$exists: " + one("true", "true", "false");
       case 10 -> "$not: {" + operators() + "}";
-      case 11 -> "$type: '" + one("string", "number", "object", "array", "null") + "'";
+      case 11 ->
+          "$type: '" + one("string", "number", "int", "double", "object", "array", "null") + "'";
       case 12 -> one("$regex: '^x'", "$regex: 'y'", "$mod: [2, 1]");
       default -> "$eq: " + scalar();
     };
