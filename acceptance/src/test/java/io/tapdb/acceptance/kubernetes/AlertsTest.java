@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.acceptance.packages.Packages;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -142,15 +142,17 @@ class AlertsTest {
   private void damagedFile() throws Exception {
     Pod member = secondaries().getFirst();
     int ordinal = release.members.indexOf(member);
-    Path format;
-    try (Stream<Path> files = Files.walk(Path.of(volume(ordinal)))) {
-      format = files.filter(file -> file.endsWith("FORMAT")).findFirst().orElseThrow();
-    }
+    // the volumes are mounted only for the processes of the network
+    String format = run("find", volume(ordinal), "-name", "FORMAT").strip();
     client.admin(member, "{setParameter: 1, maxHealingsPerDay: 0}");
-    run("mv", format.toString(), format + ".aside");
+    run("mv", format, format + ".aside");
     client.admin(member, "{scrub: 1}");
     alerts.await("TapDBDamageFound");
-    run("mv", format + ".aside", format.toString());
+    run("mv", format + ".aside", format);
+    // a pass that ended after the clock was shifted would not be old
+    Eventually.passes(
+        () ->
+            assertThat(client.admin(member, "{serverStatus: 1}").number("scrub/running")).isZero());
     client.admin(member, "{setParameter: 1, scrubIntervalSecs: 0}");
     client.admin(
         member, "{setParameter: 1, clockOffsetMillis: " + Duration.ofDays(8).toMillis() + "}");
@@ -214,7 +216,7 @@ class AlertsTest {
     return release.volumes.claim("data-db-tapdb-" + ordinal, 999).toString();
   }
 
-  private void run(String... words) throws IOException, InterruptedException {
-    release.network.run(Network.CLIENT, words).succeeded();
+  private String run(String... words) throws IOException, InterruptedException {
+    return release.network.run(Network.CLIENT, words).succeeded();
   }
 }
