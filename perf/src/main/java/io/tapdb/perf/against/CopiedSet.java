@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.stream.Stream;
 import org.bson.Document;
 
@@ -21,6 +21,7 @@ final class CopiedSet implements AutoCloseable {
   private static final int PRIMARY = 0;
   private static final int JOINING = 1;
   private static final String LOG_COPIED = "7310331";
+  private static final String LOG_RELEASED = "7310321";
   private static final Duration LONGEST = Duration.ofMinutes(10);
 
   /** Looking more often would take the processors from the copy. */
@@ -56,20 +57,21 @@ final class CopiedSet implements AutoCloseable {
 
   /** The milliseconds in which a new member has the data in place, as it logs them. */
   double initialSync() throws IOException {
-    Files.deleteIfExists(set.log(JOINING));
+    int before = logged(PRIMARY, LOG_RELEASED).size();
     set.startMember(JOINING);
-    if (!Waiting.holdsWithin(LONGEST, LOOK, () -> copiedLine().isPresent())) {
+    // a source keeps only a few checkpoints for members that have gone
+    if (!Waiting.holdsWithin(LONGEST, LOOK, () -> logged(PRIMARY, LOG_RELEASED).size() > before)) {
       throw new IllegalStateException("an initial sync does not end");
     }
+    TestCluster.await("a secondary", () -> set.state(JOINING).equals("SECONDARY"));
     emptyJoiningMember();
-    String line = copiedLine().orElseThrow();
-    Document facts = Document.parse(line).get("attr", Document.class);
-    return facts.get("durationMillis", Number.class).doubleValue();
+    Document copied = Document.parse(logged(JOINING, LOG_COPIED).getLast());
+    return copied.get("attr", Document.class).get("durationMillis", Number.class).doubleValue();
   }
 
-  private Optional<String> copiedLine() {
-    try (Stream<String> lines = Files.lines(set.log(JOINING))) {
-      return lines.filter(line -> line.contains(LOG_COPIED) && line.endsWith("}}")).findAny();
+  private List<String> logged(int member, String id) {
+    try (Stream<String> lines = Files.lines(set.log(member))) {
+      return lines.filter(line -> line.contains("\"id\": " + id)).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
