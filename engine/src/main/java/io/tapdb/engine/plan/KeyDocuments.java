@@ -74,6 +74,11 @@ final class KeyDocuments {
     return new KeyDocuments(index, List.of(field), path -> true, true);
   }
 
+  /** Whether a key with null may not be sufficient. */
+  boolean tellsNull() {
+    return !exact.isEmpty();
+  }
+
   /**
    * The document of a row. If its key is not sufficient, the stored one is read into the row.
    *

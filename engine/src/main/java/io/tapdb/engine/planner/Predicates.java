@@ -2,6 +2,7 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -12,6 +13,7 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.Or;
 import io.tapdb.document.filter.PathFilter;
+import io.tapdb.document.filter.TypeBracket;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +27,9 @@ import java.util.Objects;
 public final class Predicates {
   /** Of the paths that the first branch of an {@code $or} bounds, so many are looked for in all. */
   private static final int MAX_SHARED_PATHS = 8;
+
+  /** All arrays, as keys that prove nothing. */
+  static final Intervals ARRAYS = Intervals.of(List.of(TypeBracket.of(BsonTypes.ARRAY)), false);
 
   /**
    * One condition on one path. Where its intervals are exact, a key within them proves the source.
@@ -136,7 +141,10 @@ public final class Predicates {
             || FieldBounds.firstNumber(leaf.path()) >= 0)) {
       withArrays = withArrays.inexact();
     }
-    return new Predicate(leaf.path(), keys, withArrays, leaf, Origin.VALUE, byBytes);
+    // an array is found by its first element, but not in an index without arrays
+    boolean isArray = leaf.equality() != null && leaf.equality().isArray();
+    Intervals scalar = isArray ? keys.intersect(ARRAYS) : keys;
+    return new Predicate(leaf.path(), scalar, withArrays, leaf, Origin.VALUE, byBytes);
   }
 
   /** The conditions at a path that hold only for an index without a collation. */

@@ -9,7 +9,6 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.PathFilter;
-import io.tapdb.document.filter.TypeBracket;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.WildcardKeys;
@@ -136,11 +135,10 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
     }
     Intervals paths =
         Intervals.of(all.stream().map(Value::of).map(Interval::point).toList(), false);
-    Intervals arrays = Intervals.of(List.of(TypeBracket.of(BsonTypes.ARRAY)), false);
     return choices(
         path.text() + " " + number,
         ofManyPaths(),
-        new Given(paths, Intervals.ofAny(List.of(values, arrays)), predicate.source()),
+        new Given(paths, Intervals.ofAny(List.of(values, Predicates.ARRAYS)), predicate.source()),
         List.of());
   }
 

@@ -263,6 +263,8 @@ class QueryWorkTest {
         """
         {name: /^name123$/i} | 1 | 800 | 1
         {zone: 0, at: {$mod: [400, 0]}, gone: {$ne: 400}} | 1 | 200 | 1
+        {zone: 0, at: {$mod: [200, 4]}, gone: {$exists: true}} | 4 | 200 | 4
+        {zone: [0]} | 0 | 0 | 0
         {zone: 0, $or: [{at: 4}, {x: 7}, {gone: 100}], name: {$ne: "x"}} | 2 | 200 | 2
         """);
     examines("{zone: {$lt: 2}} | 5 | 400 | 5", top(5, "{gone: -1, at: 1}"));
