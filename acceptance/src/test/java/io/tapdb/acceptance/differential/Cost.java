@@ -15,6 +15,10 @@ import org.bson.BsonString;
 record Cost(long keys, long documents, boolean sorts, String plan) {
   private static final int FACTOR = 2;
   private static final int SLACK = 100;
+
+  /** For a smaller gain the planner does not give up a running plan. */
+  private static final double NOTICED = 1.25;
+
   private static final Pattern STAGE = Pattern.compile("\\b[A-Z][A-Z_]+\\b");
 
   static Cost of(BsonDocument record) {
@@ -28,7 +32,7 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
   /** In which way it is too much beside MongoDB's cost, if it is. */
   Optional<String> excessOver(Cost mongod) {
     // to read some documents in the place of many more keys is no excess
-    if (documents > FACTOR * mongod.documents + SLACK && examined() > mongod.examined()) {
+    if (documents > FACTOR * mongod.documents + SLACK && examined() > NOTICED * mongod.examined()) {
       return Optional.of("documents");
     }
     if (examined() > FACTOR * mongod.examined() + SLACK) {

@@ -40,7 +40,8 @@ class CostJudgingTest {
     "10, 10, false, 20, 120, false, none",
     "10, 10, false, 0, 121, false, documents",
     "10, 10, false, 131, 10, false, keys",
-    "900, 0, false, 900, 101, false, documents",
+    "400, 0, false, 400, 101, false, documents",
+    "900, 0, false, 900, 101, false, none",
     "500, 500, false, 550, 550, true, none",
     "500, 500, false, 551, 550, true, sort",
     "500, 500, false, 1400, 10, true, none",
@@ -89,7 +90,7 @@ class CostJudgingTest {
       textBlock =
           """
           {find: 'c', projection: {_id: 0, a: 1}}       | 900 | true  | null
-          {find: 'c', projection: {_id: 0, a: 1}}       | 700 | true  | none
+          {find: 'c', projection: {_id: 0, a: 1}}       | 600 | true  | none
           {distinct: 'c', key: 'a'}                     | 900 | true  | null
           {count: 'c', query: {a: null}}                | 900 | true  | none
           {find: 'c', filter: {$or: [{}]}, limit: 1}    | 0   | false | luck
