@@ -234,11 +234,19 @@ final class FieldBounds {
     for (int i = 0; i < fields.size(); i++) {
       for (Predicates.Predicate each : of(i)) {
         if (index.fields().get(i).form() == IndexField.Form.VALUE
-            && keysOf(each, i, fields.get(i).flat()).isExact()) {
+            && (keysOf(each, i, fields.get(i).flat()).isExact() || isProvenByAnyKey(each))) {
           proven.add(each.source());
         }
       }
     }
+  }
+
+  /** A sparse index of one field has keys only of the documents in which that exists. */
+  private boolean isProvenByAnyKey(Predicates.Predicate predicate) {
+    return predicate.origin() == Predicates.Origin.EXISTS
+        && index.sparse()
+        && index.fields().size() == 1
+        && (predicate.path().size() == 1 || !index.isMultikey());
   }
 
   /** Whether a document without any of the fields could be within the bounds. */

@@ -126,6 +126,15 @@ class QueryWorkTest {
   }
 
   @Test
+  void aSparseIndexCountsItsNullsWithoutDocuments() {
+    index("{gone: 1}, sparse: true");
+    ExaminedWork work = new ExaminedWork();
+    FindRequest request = TestEngine.query("{gone: {$exists: true}}");
+    assertThat(engine.engine().reads().count(request, work)).isEqualTo(800);
+    assertThat(work.documents).isZero();
+  }
+
+  @Test
   void aWildcardIndexFindsPositionsInArrays() {
     engine.insert("{_id: 800, tags: {'1': 'gold'}, items: [[{v: 7}]]}");
     index("{'$**': 1}");
