@@ -26,9 +26,12 @@ public final class CoveredProjection implements PlanNode {
    * The step that covers the query, or null if it cannot be covered.
    *
    * @param keys returns keys of the index
+   * @param shown the needed fields that are not only sorted by; a sort takes missing for null
    */
-  public static CoveredProjection over(PlanNode keys, IndexEntry index, Dependencies needed) {
-    KeyDocuments documents = KeyDocuments.of(index, needed, path -> true, true);
+  public static CoveredProjection over(
+      PlanNode keys, IndexEntry index, Dependencies needed, Dependencies shown) {
+    KeyDocuments documents =
+        KeyDocuments.of(index, needed, path -> shown.overlaps(path.text()), true);
     return documents == null ? null : new CoveredProjection(keys, needed, documents);
   }
 

@@ -77,7 +77,8 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     if (!needed.isWhole() && needed.paths().isEmpty()) {
       return keys instanceof IndexScan scan && spec.sort() == null ? scan.counted() : keys;
     }
-    PlanNode covered = CoveredProjection.over(keys, choice.index(), needed);
+    PlanNode covered =
+        CoveredProjection.over(keys, choice.index(), needed, spec.consumer().reads());
     return covered == null ? new Fetch(keys, null) : covered;
   }
 

@@ -214,6 +214,13 @@ class PlansTwinTest {
       assertThat(sortKeys(request, found))
           .as(() -> about(request))
           .isEqualTo(sortKeys(request, expected));
+      FindRequest projected =
+          all.withSort(request.sort())
+              .withProjection(
+                  Json.parse("{_id: 0, " + requests.fields(requests.paths(1), "1") + "}"));
+      assertThat(engine.find(projected))
+          .as(() -> about(projected))
+          .containsExactlyInAnyOrderElementsOf(engine.find(projected.withHint(NATURAL)));
       note(engine.explain(request));
     }
 

@@ -277,6 +277,10 @@ class QueryWorkTest {
         {zone: 0, $or: [{at: 4}, {x: 7}, {gone: 100}], name: {$ne: "x"}} | 2 | 200 | 2
         """);
     examines("{zone: {$lt: 2}} | 5 | 400 | 5", top(5, "{gone: -1, at: 1}"));
+    examines(
+        "{zone: {$lt: 2}} | 400 | 400 | 0",
+        request ->
+            request.withSort(Json.parse("{gone: 1}")).withProjection(Json.parse("{_id: 0, x: 1}")));
     index("{zone: 1, at: 1, x: 1}");
     examines("{$or: [{zone: 1}, {zone: 2, at: {$gt: 9}}]} | 2 | 600 | 2", top(2, "{x: 1, at: 1}"));
     index("{at: 1}");
