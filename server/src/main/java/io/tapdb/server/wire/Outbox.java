@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class Outbox {
   /** Long replies are written in parts, which TLS encrypts one at a time. */
-  private static final int PART_BYTES = 256 * 1024;
+  static final int PART_BYTES = 256 * 1024;
 
   private final ChannelHandlerContext channel;
   private final ConnectionMemory memory;
