@@ -7,7 +7,7 @@ import io.tapdb.replica.parameter.Parameters;
  * When passes begin, and how fast they go.
  *
  * @param intervalSeconds from the beginning of one pass to that of the next; 0 for never
- * @param percent the share of the time in which a member may be reading
+ * @param percent the share of the time that all members together may spend reading
  */
 record Pace(long intervalSeconds, long bytesPerSecond, long percent) {
   /** A node that has just started has better things to do, and may not know the newest results. */
@@ -45,7 +45,7 @@ record Pace(long intervalSeconds, long bytesPerSecond, long percent) {
     return Math.min(RangeRequest.MAX_BYTES, bytesPerSecond / RANGES_PER_SECOND);
   }
 
-  /** The pause after a step in which the slowest member has read for so long. */
+  /** The pause after a step in which all members together have read for so long. */
   long pauseMillis(long bytes, long nanos) {
     long rest = (Math.max(0, nanos) + STEP_NANOS) / percent * (100 - percent) / 1_000_000;
     return Math.max(1, Math.max(bytes * 1000 / bytesPerSecond, Math.min(rest, MAX_REST_MILLIS)));

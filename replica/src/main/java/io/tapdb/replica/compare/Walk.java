@@ -177,7 +177,7 @@ final class Walk {
             .orElse(null);
     readings.put(self(), own);
     long bytes = own.sum().bytes();
-    long nanos = readings.values().stream().mapToLong(Reading::nanos).max().orElse(0);
+    long nanos = readings.values().stream().mapToLong(Reading::nanos).sum();
     if (!lists
         && (earlyEnd != null
             || readings.values().stream().anyMatch(each -> !each.sum().equals(own.sum())))) {
