@@ -55,7 +55,7 @@ public final class Parameters {
       add(Parameter.number("scrubIntervalSecs", 86_400, 0, Integer.MAX_VALUE));
 
   public final Parameter<Long> scrubMegabytesPerSec =
-      add(Parameter.number("scrubMBPerSec", 8, 1, 100_000));
+      add(Parameter.number("scrubMBPerSec", 4, 1, 100_000));
   public final Parameter<Boolean> createRollbackDataFiles =
       add(Parameter.flag("createRollbackDataFiles", true, true));
   public final Parameter<Long> rollbackTimeLimitSecs =

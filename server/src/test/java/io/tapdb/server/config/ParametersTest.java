@@ -132,7 +132,7 @@ class ParametersTest {
       replElectionTimeoutOffsetLimitFraction | ALWAYS | 0.15 | 0.5 | 0
       rollbackTimeLimitSecs | ALWAYS | 86400 | 60 | 0
       scrubIntervalSecs | ALWAYS | 86400 | 0 | -1
-      scrubMBPerSec | ALWAYS | 8 | 100 | 0
+      scrubMBPerSec | ALWAYS | 4 | 100 | 0
       shutdownTimeoutMillisForSignaledShutdown | ALWAYS | 15000 | 100 | -1
       slowOpSampleRate | ALWAYS | 1.0 | 0.5 | 1.5
       slowOpThresholdMs | ALWAYS | 100 | 50 | 1.5
