@@ -98,6 +98,8 @@ final class KeyWalk {
   void skipTo(byte[] bound) {
     if (!range.contains(bound)) {
       endRange();
+      passRangesBefore(bound);
+      last = position < ranges.size() && ranges.get(position).contains(bound) ? bound : null;
     } else if (seeksLeft > 0) {
       seeksLeft--;
       seek(bound);
@@ -126,6 +128,11 @@ final class KeyWalk {
     cursor = reader.scan(table, rest, backward);
     byte[] key = cursor.next() ? cursor.key() : null;
     closeCursor();
+    passRangesBefore(key);
+  }
+
+  /** Null lies beyond all of them. */
+  private void passRangesBefore(byte[] key) {
     int to = ranges.size();
     while (position < to) {
       int middle = (position + to) >>> 1;

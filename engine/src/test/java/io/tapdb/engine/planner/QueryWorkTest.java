@@ -257,6 +257,16 @@ class QueryWorkTest {
   }
 
   @Test
+  void aJumpPassesOverAllRangesOfItsValue() {
+    index("{zone: 1, at: -1}");
+    String listed = IntStream.range(0, 100).boxed().toList().toString();
+    FindRequest request = TestEngine.query("{zone: {$in: [1, 2]}, at: {$in: " + listed + "}}");
+    ExaminedWork work = new ExaminedWork();
+    assertThat(engine.engine().reads().distinct(request, "zone", work).doc().size()).isEqualTo(2);
+    assertThat(work.keys).isEqualTo(2);
+  }
+
+  @Test
   void anArrayGivesTheOrderOfItsLeastElements() {
     index("{'items.v': 1}");
     examines("{} | 3 | 3 | 3\n{'items.v': 900} | 3 | 3 | 3", top(3, "{'items.v': 1}"));
