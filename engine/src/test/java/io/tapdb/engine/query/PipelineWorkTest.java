@@ -100,9 +100,7 @@ class PipelineWorkTest {
 
   @Test
   void aConditionThatVariablesChooseUsesItsIndex() {
-    String join =
-        "{$limit: 1}, {$lookup: {from: 'c', as: 'j', let: {x: 4, no: null}, pipeline:"
-            + " [{$match: {$expr: %s}}]}}, {$unwind: '$j'} | 2 | 3 | 3";
+    String join = "{$limit: 1}, {$lookup: {from: 'c', as: 'j', let: {x: 4, no: null}, pipeline:";
     for (String test :
         List.of(
             "{$cond: ['$$no', true, {$eq: ['$a', '$$x']}]}",
@@ -112,7 +110,7 @@ class PipelineWorkTest {
             "{$eq: ['$a', {$switch: {branches: [{case: '$$x', then: 4}], default: '$u'}}]}",
             "{$eq: ['$a', {$ifNull: ['$$no', '$$x', '$a']}]}",
             "{$or: ['$$no', {$in: ['$$x', [1]]}, {$isArray: '$$x'}, {$eq: ['$a', 4]}]}")) {
-      examines(join.formatted(test));
+      examines(join + " [{$match: {$expr: " + test + "}}]}}, {$unwind: '$j'} | 2 | 3 | 3");
     }
   }
 

@@ -89,7 +89,8 @@ class GeoQueryTest {
             .mapToObj(
                 i ->
                     "{_id: %d, g: [%s, %s], %s}"
-                        .formatted(i, 1 + i % 50 * 0.1, 1 + i / 50 * 0.1, fields.apply(i)))
+                        .formatted(
+                            i, 1 + i % 50 * 0.1, 1 + Math.floor(i / 50.0) * 0.1, fields.apply(i)))
             .toArray(String[]::new));
   }
 
