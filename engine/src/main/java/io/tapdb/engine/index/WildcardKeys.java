@@ -51,6 +51,11 @@ public record WildcardKeys(
     return false;
   }
 
+  /** Whether some document may have an array at the end of a path. */
+  public static boolean mayBeArray(long multikey, String path) {
+    return (multikey & bitOf(path)) != 0;
+  }
+
   /** Whether some document may have several arrays on a path. */
   public static boolean mayNestArrays(long multikey, FieldPath path) {
     int arrays = 0;

@@ -54,7 +54,7 @@ final class DistinctAccess {
     boolean last = wanted.pick() == OnePerValue.Pick.LAST;
     // read backward, a value that comes twice would end with the wrong document
     boolean once = last && wanted.order() == null;
-    if (field < 0 || (once && field > choice.constants())) {
+    if (field < 0 || (once && (field > choice.constants() || !choice.tellsStringsApart()))) {
       return null;
     }
     // a document that a sparse index lacks has no value

@@ -94,11 +94,15 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
     return WildcardKeys.mayHaveArray(index.multikey(), path, path.size());
   }
 
+  private boolean mayBeArray(String path) {
+    return WildcardKeys.mayBeArray(index.multikey(), path);
+  }
+
   /** Whether a number in the path may be a position in an array, which the keys do not have. */
   private boolean mayHavePosition(FieldPath path) {
     for (int i = 1; i < path.size(); i++) {
       if (FieldPath.arrayIndex(path.part(i)) >= 0
-          && WildcardKeys.mayHaveArray(index.multikey(), path, i)) {
+          && mayBeArray(String.join(".", path.parts().subList(0, i)))) {
         return true;
       }
     }
@@ -121,7 +125,10 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
     List<String> ends = List.of(path.first());
     List<String> all = new ArrayList<>();
     for (String part : path.parts().subList(1, path.size())) {
-      List<String> shorter = FieldPath.arrayIndex(part) < 0 ? List.of() : ends;
+      List<String> shorter =
+          FieldPath.arrayIndex(part) < 0
+              ? List.of()
+              : ends.stream().filter(this::mayBeArray).toList();
       all.addAll(shorter);
       ends = Stream.concat(shorter.stream(), ends.stream().map(end -> end + "." + part)).toList();
       scope.meter().pass((long) ends.size() * ends.getLast().length());

@@ -97,7 +97,10 @@ class PlansTwinTest {
             random.nextInt(8) == 0 ? "{}" : filter,
             i % 2 == 0 ? requests.sort() : "{" + requests.fields(later, "1", "1", "-1") + "}");
         checkDistinct(random.nextBoolean() ? "{}" : filter);
-        checkGroup(random.nextBoolean() ? "{}" : filter);
+        checkGroup(random.nextBoolean() ? "{}" : filter, requests.paths(2));
+        if (paths.size() > 1) {
+          checkGroup("{'" + paths.get(1) + "': {$in: [0, 1, 2, 3]}}", paths.subList(0, 2));
+        }
         checkCounts(random.nextInt(4) == 0 ? "{}" : filter);
       }
       checkLookup();
@@ -253,8 +256,7 @@ class PlansTwinTest {
       return values;
     }
 
-    private void checkGroup(String filter) {
-      List<String> paths = requests.paths(2);
+    private void checkGroup(String filter, List<String> paths) {
       String pipeline =
           "[{$match: %s}, {$sort: {%s}}, {$group: {_id: '$%s', v: {%s: {$ifNull: ['$%s', null]}}}}, {$sort: {_id: 1}}]"
               .formatted(

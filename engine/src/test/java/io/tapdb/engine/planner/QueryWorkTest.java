@@ -142,6 +142,7 @@ class QueryWorkTest {
         """
         {"tags.1": "gold"} | 9 | 9 | 9
         {"tags.0": "gold"} | 0 | 8 | 8
+        {"items.v.0": 900} | 0 | 0 | 0
         {"items.0.v": {$in: [7, 8]}} | 3 | 9 | 3
         """);
   }
@@ -264,6 +265,21 @@ class QueryWorkTest {
     ExaminedWork work = new ExaminedWork();
     assertThat(engine.engine().reads().distinct(request, "zone", work).doc().size()).isEqualTo(2);
     assertThat(work.keys).isEqualTo(2);
+  }
+
+  @Test
+  void theLastOfAGroupIsFoundWhereAValueHasSeveralRangesOrCannotBeJumpedOver() {
+    String last = "{$sort: {at: 1}}, {$group: {_id: '$zone', id: {$last: '$_id'}}}]";
+    for (String key :
+        List.of("{zone: 1, at: 1}", "{zone: 1, at: 1, name: 1}, collation: {locale: 'en'}")) {
+      engine.dropIndex("*");
+      index(key);
+      for (String at : List.of("{$in: [1, 5, 9]}", "{$lt: 10}")) {
+        assertThat(engine.aggregate("[{$match: {zone: 1, at: " + at + "}}, " + last, Value.MISSING))
+            .as("%s with %s", at, key)
+            .containsExactly("{\"_id\": 1, \"id\": 9}");
+      }
+    }
   }
 
   @Test
