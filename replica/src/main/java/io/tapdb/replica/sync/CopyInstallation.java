@@ -68,6 +68,12 @@ record CopyInstallation(
             context.interrupt(),
             new Replacement(givesUpLog(), owed),
             log -> {
+              if (forgets(opened)) {
+                // old entries were dropped until the data were closed
+                throw new IOException(
+                    "the oplog no longer reaches back to the copy; start this member again, and it"
+                        + " makes a newer one");
+              }
               beginAt(log, opened);
               copy.finish(opened.format(), opened.at());
             },

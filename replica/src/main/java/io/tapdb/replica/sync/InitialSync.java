@@ -307,13 +307,18 @@ public final class InitialSync implements SyncRepair {
       return;
     }
     CopyRun run = transfer.run();
-    new CopyInstallation(context, marker, healing)
-        .run(
-            run.source(),
-            run.opened(),
-            target,
-            until,
-            readable -> loop.execute(() -> inPlace(run, readable, done)));
+    CopyInstallation installation = new CopyInstallation(context, marker, healing);
+    if (installation.forgets(run.opened())) {
+      leave();
+      tryAnother("the oplog of this member no longer reaches back to the copy", done);
+      return;
+    }
+    installation.run(
+        run.source(),
+        run.opened(),
+        target,
+        until,
+        readable -> loop.execute(() -> inPlace(run, readable, done)));
   }
 
   private void inPlace(CopyRun run, OpTime until, Consumer<Outcome> done) {

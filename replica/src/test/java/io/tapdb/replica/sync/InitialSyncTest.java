@@ -377,6 +377,32 @@ class InitialSyncTest {
     assertThat(pair.fresh.last()).isEqualTo(acknowledged);
   }
 
+  @Test
+  void anOwnLogThatDropsTheEntryOfTheCopyMeanwhileIsNotReplaced() throws IOException {
+    Pair pair = new Pair(Seeds.random(12), 60, 0);
+    OpTime copied = pair.donor.data.engine().flushed();
+    for (int i = 0; i < 6; i++) {
+      pair.donor.run("{insert: 'large', documents: [{text: '" + "x".repeat(100_000) + "'}]}");
+    }
+    pair.fresh.follow(pair.donor);
+    OpTime acknowledged = pair.fresh.last();
+    pair.fresh.flush(acknowledged);
+    copyUntil(pair, 0.5);
+    pair.fresh.data.oplog().space().resize(256 << 10);
+    pair.fresh.data.oplog().space().retire(acknowledged, Long.MAX_VALUE);
+    assertThat(pair.fresh.data.oplog().has(copied)).isFalse();
+    pair.settle();
+    assertThat(pair.fresh.last()).isEqualTo(acknowledged);
+    assertThat(pair.outcomes).containsExactly(SyncRepair.Outcome.TRY_ANOTHER);
+
+    pair.donor.flush(acknowledged);
+    pair.outcomes.clear();
+    pair.begin(pair.donor);
+    pair.settle();
+    assertThat(pair.outcomes).containsExactly(SyncRepair.Outcome.DONE);
+    pair.checkEqual();
+  }
+
   private static OpTime nth(HeapMember member, int number) {
     Doc entry = member.entriesAfter(OpTime.NULL).get(number);
     return new OpTime(entry.get("ts").int64(), entry.get("t").int64());
