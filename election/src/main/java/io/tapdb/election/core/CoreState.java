@@ -152,6 +152,11 @@ final class CoreState {
     return mayLackAcknowledged || promised().isAfter(lastWritten());
   }
 
+  /** Whether damage or a promise tells that its log has been lost, and the set is not just new. */
+  boolean hasLostLog() {
+    return mayLackAcknowledged && !isArbiter() && (!canLead() || promised().term() > 0);
+  }
+
   private OpTime promised() {
     return config.version().term() == ConfigVersion.NO_TERM ? OpTime.NULL : fitness.promised();
   }

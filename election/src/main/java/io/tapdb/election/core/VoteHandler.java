@@ -49,6 +49,8 @@ final class VoteHandler {
       refuse(event.token(), question, "this member has no configuration that lists it");
     } else if (core.isOtherSet(question.setId())) {
       refuse(event.token(), question, "it belongs to another set of the same name");
+    } else if (question.request().lastWritten().term() <= 0 && core.hasLostLog()) {
+      refuse(event.token(), question, "it has no entry of a primary, and this member may have had");
     } else if (!question.evidence() || !question.request().dryRun()) {
       answer(event.token(), question);
     } else {

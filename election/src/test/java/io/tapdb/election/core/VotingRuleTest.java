@@ -128,6 +128,17 @@ class VotingRuleTest {
   }
 
   @Test
+  void whoseLogWasDamagedDoesNotTakeTheSetForANewOne() {
+    SingleCore bench = forgetful();
+    bench.on(new Event.FitnessChanged(OpTime.NULL, false)).vote(7, true, 2, 1, false);
+    assertThat(reply(bench).granted()).isFalse();
+    bench.on(new Event.FitnessChanged(OpTime.of(5, 1, 1), true)).vote(8, true, 2, 1, false);
+    assertThat(reply(bench).granted()).isFalse();
+    bench.on(Event.FitnessChanged.FULL).vote(9, true, 2, 1, false);
+    assertThat(reply(bench).granted()).isTrue();
+  }
+
+  @Test
   void aForcedConfigurationLetsHimVoteWhoseLogWasLost() {
     SingleCore bench = forgetful();
     bench.wrote(OpTime.of(5, 1, 1));
