@@ -3,6 +3,7 @@ package io.tapdb.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -70,7 +71,9 @@ final class OpMsg {
   /** The checksum of that many bytes from the read position. */
   static int checksum(ByteBuf message, int bytes) {
     CRC32C checksum = new CRC32C();
-    checksum.update(message.nioBuffer(message.readerIndex(), bytes));
+    for (ByteBuffer part : message.nioBuffers(message.readerIndex(), bytes)) {
+      checksum.update(part);
+    }
     return (int) checksum.getValue();
   }
 
