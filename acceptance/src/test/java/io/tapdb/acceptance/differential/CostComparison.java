@@ -164,11 +164,11 @@ final class CostComparison implements CostTolerance.Probe {
   }
 
   @Override
-  public boolean hasCollation(List<String> fields) {
+  public List<BsonDocument> indexesOn(List<String> fields) {
     return indexes.stream()
         .map(Workload.Index::definition)
-        .filter(index -> index.containsKey("collation"))
-        .anyMatch(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields));
+        .filter(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields))
+        .toList();
   }
 
   @Override

@@ -20,8 +20,8 @@ class CostJudgingTest {
     }
 
     @Override
-    public boolean hasCollation(List<String> fields) {
-      return false;
+    public List<BsonDocument> indexesOn(List<String> fields) {
+      return List.of();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonNull;
 import org.bson.BsonString;
 
 /** All the ways in which a request may cost more. Each quotes {@code docs/indexes.md}. */
@@ -20,8 +21,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   interface Probe {
     long count(BsonDocument count);
 
-    /** Whether an index on these fields has a collation. */
-    boolean hasCollation(List<String> fields);
+    /** The definitions of the indexes on these fields. */
+    List<BsonDocument> indexesOn(List<String> fields);
 
     boolean costsTooMuch(BsonDocument request);
 
@@ -35,6 +36,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
       List.of(
           new CostTolerance(
               "A key does not tell null from a missing field", CostTolerance::readsNulls),
+          new CostTolerance(
+              "A partial index for null also holds", CostTolerance::testsForUndefined),
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
           new CostTolerance(
               "A wildcard index notes the paths with arrays in 64 bits",
@@ -160,11 +163,27 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   private static boolean jumpsBlindly(Excess excess) {
     String plan = excess.mongod.plan();
     BsonDocument request = excess.query.request();
-    List<String> fields = INDEXED.matcher(plan).results().map(found -> found.group(1)).toList();
     return plan.startsWith("DISTINCT_SCAN")
         && request.get("key") instanceof BsonString key
         && (plan.contains(key.getValue() + ": \"hashed\"")
-            || (!request.containsKey("collation") && excess.probe.hasCollation(fields)));
+            || (!request.containsKey("collation")
+                && indexesOfMongod(excess).anyMatch(index -> index.containsKey("collation"))));
+  }
+
+  /** TapDB has read the document of each key of a partial index whose filter asks for null. */
+  private static boolean testsForUndefined(Excess excess) {
+    Cost tapdb = excess.tapdb;
+    return tapdb.documents() <= tapdb.keys()
+        && tapdb.keys() <= excess.mongod.keys()
+        && indexesOfMongod(excess)
+            .map(index -> index.getDocument("partialFilterExpression", new BsonDocument()))
+            .anyMatch(filter -> filter.containsValue(BsonNull.VALUE));
+  }
+
+  private static Stream<BsonDocument> indexesOfMongod(Excess excess) {
+    List<String> fields =
+        INDEXED.matcher(excess.mongod.plan()).results().map(found -> found.group(1)).toList();
+    return excess.probe.indexesOn(fields).stream();
   }
 
   private static boolean trustsInJoin(Excess excess) {
