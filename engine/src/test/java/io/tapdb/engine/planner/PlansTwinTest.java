@@ -328,7 +328,7 @@ class PlansTwinTest {
   void aBoundThatLeavesOutItsEndIsFound() {
     assertThatThrownBy(
             () -> {
-              for (int seed = 0; seed < 5; seed++) {
+              for (int seed = 0; seed < 40; seed++) {
                 new Scene(new SplittableRandom(seed), filter -> filter.replace("$lte", "$lt"))
                     .run();
               }
