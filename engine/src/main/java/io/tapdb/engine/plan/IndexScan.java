@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.KeyReader;
@@ -12,6 +13,7 @@ import io.tapdb.engine.store.Tables;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Reads the keys of an index that are within its bounds and pass its filter, in key order. */
 public final class IndexScan implements PlanNode {
@@ -19,8 +21,11 @@ public final class IndexScan implements PlanNode {
   private final IndexBounds bounds;
   private final boolean backward;
   private final KeyFilter filter;
-  private final String stage;
   private final Distinct distinct;
+  private final String stage;
+
+  /** The conditions that the bounds prove; null for none. */
+  private final Predicate<Doc> proven;
 
   /**
    * Asks for only the first key with each value of the leading fields.
@@ -32,40 +37,51 @@ public final class IndexScan implements PlanNode {
    */
   public record Distinct(int fields, boolean ofElements, boolean skipsStrings) {}
 
+  /** Creates a scan of all keys within bounds that prove nothing. */
+  public IndexScan(IndexEntry index, IndexBounds bounds) {
+    this(index, bounds, false, null, null);
+  }
+
   /**
    * Creates a scan.
    *
    * @param filter null accepts every key
+   * @param proven the conditions that the bounds prove, but only for the arrays that the index has
+   *     now; they are tested once it has others
    */
-  public IndexScan(IndexEntry index, IndexBounds bounds, boolean backward, KeyFilter filter) {
-    this(index, bounds, backward, filter, "IXSCAN", null);
-  }
-
-  private IndexScan(
+  public IndexScan(
       IndexEntry index,
       IndexBounds bounds,
       boolean backward,
       KeyFilter filter,
-      String stage,
-      Distinct distinct) {
+      Predicate<Doc> proven) {
     this.index = index;
     this.bounds = bounds;
     this.backward = backward;
     this.filter = filter;
+    this.proven = proven;
+    this.stage = "IXSCAN";
+    this.distinct = null;
+  }
+
+  private IndexScan(IndexScan plain, String stage, Distinct distinct) {
+    this.index = plain.index;
+    this.bounds = plain.bounds;
+    this.backward = plain.backward;
+    this.filter = null;
+    this.proven = plain.proven;
     this.stage = stage;
     this.distinct = distinct;
   }
 
   /** The same scan; if it takes all keys of one range, shown as one whose keys are only counted. */
   public IndexScan counted() {
-    return filter == null && bounds.isOneRange()
-        ? new IndexScan(index, bounds, backward, null, "COUNT_SCAN", null)
-        : this;
+    return filter == null && bounds.isOneRange() ? new IndexScan(this, "COUNT_SCAN", null) : this;
   }
 
   /** The scan without a filter that jumps from each value to the next. */
   public IndexScan distinct(Distinct wanted) {
-    return new IndexScan(index, bounds, backward, null, "DISTINCT_SCAN", wanted);
+    return new IndexScan(this, "DISTINCT_SCAN", wanted);
   }
 
   /** Equal for scans that return all keys of the same one range; null for other scans. */
@@ -129,7 +145,7 @@ public final class IndexScan implements PlanNode {
         byte[] bound = seeker == null ? null : seeker.boundAfter(row.key, row.types);
         if (bound != null) {
           walk.skipTo(bound);
-        } else if (distinct != null ? takeFirstOfEqual(row) : take(row)) {
+        } else if (meetsProven(row) && (distinct != null ? takeFirstOfEqual(row) : take(row))) {
           return true;
         }
       }
@@ -148,6 +164,15 @@ public final class IndexScan implements PlanNode {
         row.recordId = Tables.recordId(row.key);
         row.types = value;
       }
+    }
+
+    private boolean meetsProven(Row row) {
+      if (proven == null || !reader.hasNewArrays(index)) {
+        return true;
+      }
+      stats.docsExamined++;
+      row.document = reader.document(row.recordId);
+      return row.document != null && proven.test(row.document);
     }
 
     private boolean isFirstKey(Row row) {

@@ -78,7 +78,8 @@ final class DistinctAccess {
       return null;
     }
     IndexScan scan =
-        new IndexScan(choice.index(), choice.bounds(), (order < 0) != last, null)
+        new IndexScan(
+                choice.index(), choice.bounds(), (order < 0) != last, null, choice::meetsProven)
             .distinct(new IndexScan.Distinct(field + 1, elements, choice.tellsStringsApart()));
     PlanNode rows =
         choice.index().isMultikey(field)

@@ -42,7 +42,8 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     PlanNode keys =
         split > 0
             ? merged(split, tests.ofKeys())
-            : new IndexScan(choice.index(), choice.bounds(), order < 0, tests.ofKeys());
+            : new IndexScan(
+                choice.index(), choice.bounds(), order < 0, tests.ofKeys(), choice::meetsProven);
     boolean ordered = order != 0 || split > 0;
     PlanNode rows =
         tests.ofDocuments() == null ? rows(keys, ordered) : new Fetch(keys, tests.ofDocuments());
@@ -107,7 +108,10 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     scope.holdSteps(combinations.size());
     List<PlanNode> scans = new ArrayList<>();
     combinations.forEach(
-        each -> scans.add(new IndexScan(index, new IndexBounds(index, each), backward, filter)));
+        each ->
+            scans.add(
+                new IndexScan(
+                    index, new IndexBounds(index, each), backward, filter, choice::meetsProven)));
     return SortMerge.ofScans(
         scans,
         scope.spec().sort(),

@@ -4,6 +4,7 @@ package io.tapdb.engine.planner;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.filter.Filter;
@@ -237,6 +238,13 @@ final class IndexChoice {
     WorkMeter meter = scope.meter();
     left.removeIf(each -> proven.contains(each) || fields.isImplied(each, meter));
     return left;
+  }
+
+  /** Whether a document meets the conjuncts that the bounds prove. */
+  boolean meetsProven(Doc document) {
+    Set<Filter> proven = Collections.newSetFromMap(new IdentityHashMap<>(4));
+    fields.addProven(proven);
+    return proven.stream().allMatch(each -> each.matches(document));
   }
 
   /**

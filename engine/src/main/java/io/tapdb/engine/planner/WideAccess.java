@@ -77,8 +77,7 @@ final class WideAccess {
     List<Intervals> bounds = choice.bounds().fields();
     int open = (int) bounds.stream().takeWhile(Objects::isNull).count();
     IndexBounds all = new IndexBounds(index, Collections.nCopies(bounds.size(), null));
-    IndexScan jumps =
-        new IndexScan(index, all, false, null).distinct(new IndexScan.Distinct(open, false, true));
+    IndexScan jumps = new IndexScan(index, all).distinct(new IndexScan.Distinct(open, false, true));
     long max = Math.min(MAX_VALUES, scope.reader().records() / DOCUMENTS_PER_VALUE);
     Reader reader = scope.reader().lend();
     // the keys of a document with an array may lie in many values, and are returned once

@@ -94,6 +94,6 @@ record FieldBounds(IndexEntry index, List<Intervals> fields) {
   }
 
   IndexScan scan() {
-    return new IndexScan(index, ranges(), false, null);
+    return new IndexScan(index, ranges());
   }
 }

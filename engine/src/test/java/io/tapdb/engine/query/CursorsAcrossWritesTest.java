@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The results of cursors while there are writes between their batches. */
@@ -77,6 +78,23 @@ class CursorsAcrossWritesTest {
       engine.insert("{_id: 50, a: [10, 11, 12]}");
       List<Integer> rest = ids(batch(cursor, 100));
       assertThat(rest).doesNotHaveDuplicates().contains(7, 50).hasSize(16);
+    }
+  }
+
+  @Test
+  void aFirstArrayIsNotGivenForOneKeyWithinTheBoundsIfItDoesNotMatch() {
+    fill(6);
+    engine.createIndex("{key: {a: 1}}");
+    FindRequest negation = TestEngine.query("{a: {$ne: 1}}");
+    try (QueryCursor whole = open(negation);
+        QueryCursor covered = open(keysOnly(negation));
+        QueryCursor compared = open(TestEngine.query("{$expr: {$in: ['$a', [0, 2, 3, 4, 5]]}}"))) {
+      Stream.of(whole, covered, compared).forEach(cursor -> batch(cursor, 1));
+      engine.update("{_id: 4}", "{$set: {a: [1, 4]}}", false, false);
+      engine.update("{_id: 5}", "{$set: {a: [5, 6]}}", false, false);
+      assertThat(ids(batch(whole, 100))).containsExactly(2, 3, 5);
+      assertThat(batch(covered, 100)).hasSize(3);
+      assertThat(ids(batch(compared, 100))).containsExactly(2, 3);
     }
   }
 
