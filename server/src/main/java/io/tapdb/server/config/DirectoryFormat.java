@@ -36,6 +36,9 @@ final class DirectoryFormat implements DirectoryMark {
   private volatile int level;
   private volatile int data;
 
+  /** False while a full disk has no room for it. */
+  private volatile boolean hasTwin;
+
   private DirectoryFormat(FileDisk disk, String engine, int level, int data) {
     this.disk = disk;
     this.engine = engine;
@@ -152,21 +155,23 @@ final class DirectoryFormat implements DirectoryMark {
 
   @Override
   public synchronized Optional<String> damage() throws IOException {
-    byte[] bytes;
     try {
-      bytes = disk.readUncached(FILE);
+      byte[] bytes = disk.readUncached(FILE);
+      if (bytes == null) {
+        return Optional.of("it is missing");
+      }
+      if (!isIntact(new String(bytes, StandardCharsets.UTF_8))) {
+        return Optional.of("it does not hold what was last written");
+      }
+      return hasTwin && !new FormatTwin(disk).holds(bytes)
+          ? Optional.of("it differs from its twin, or that is missing")
+          : Optional.empty();
     } catch (IOException failed) {
       if (!DiskErrors.isOfMedium(failed)) {
         throw failed;
       }
       return Optional.of(failed.getMessage());
     }
-    if (bytes == null) {
-      return Optional.of("it is missing");
-    }
-    return isIntact(new String(bytes, StandardCharsets.UTF_8))
-        ? Optional.empty()
-        : Optional.of("it does not hold what was last written");
   }
 
   /** The file has no checksum, and other versions word its remarks differently. */
@@ -186,6 +191,9 @@ final class DirectoryFormat implements DirectoryMark {
     if (newData != newLevel) {
       content += DATA_KEY + ": " + format(newData) + "\n";
     }
+    // after a crash, an outdated twin could take the change for a flipped bit
+    hasTwin = false;
+    new FormatTwin(disk).delete();
     disk.replace(FILE, content.getBytes(StandardCharsets.US_ASCII));
     level = newLevel;
     data = newData;
@@ -195,6 +203,7 @@ final class DirectoryFormat implements DirectoryMark {
   private void keepRoom() throws IOException {
     try {
       new FormatTwin(disk).update();
+      hasTwin = true;
       disk.ensureReserve();
     } catch (DiskFullException full) {
       // the next start or format change tries again

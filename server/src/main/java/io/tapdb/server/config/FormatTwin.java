@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A copy of the file {@code FORMAT} with a checksum, which that file cannot have. A crash or an
- * operator may change {@code FORMAT} without it, so only a flipped bit or a cut counts as damage.
+ * A copy of the file {@code FORMAT} with a checksum, which that file cannot have. An operator may
+ * change {@code FORMAT} without it, so only a flipped bit or a cut counts as damage.
  */
 record FormatTwin(FileDisk disk) {
   private static final String NAME = TwinFile.twinOf(DirectoryFormat.FILE);
@@ -40,17 +40,28 @@ record FormatTwin(FileDisk disk) {
 
   /** Copies {@code FORMAT}, which has been understood. */
   void update() throws IOException {
-    byte[] text = disk.read(DirectoryFormat.FILE);
-    CRC32C crc = new CRC32C();
-    crc.update(text);
-    byte[] twin =
-        ByteBuffer.allocate(Integer.BYTES + text.length)
-            .putInt((int) crc.getValue())
-            .put(text)
-            .array();
+    byte[] twin = twinOf(disk.read(DirectoryFormat.FILE));
     if (!Arrays.equals(twin, disk.read(NAME))) {
-      disk.delete(NAME);
+      delete();
       disk.replace(NAME, twin);
     }
+  }
+
+  void delete() throws IOException {
+    disk.delete(NAME);
+  }
+
+  /** Whether the disk has a sound copy of that text. */
+  boolean holds(byte[] text) throws IOException {
+    return Arrays.equals(twinOf(text), disk.readUncached(NAME));
+  }
+
+  private static byte[] twinOf(byte[] text) {
+    CRC32C crc = new CRC32C();
+    crc.update(text);
+    return ByteBuffer.allocate(Integer.BYTES + text.length)
+        .putInt((int) crc.getValue())
+        .put(text)
+        .array();
   }
 }

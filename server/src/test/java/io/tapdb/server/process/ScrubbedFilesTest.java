@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.oplog.TwinFile;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.server.RawClient;
@@ -90,6 +91,8 @@ class ScrubbedFilesTest {
         Files.move(aside, file);
       }
       assertThat(scrub(server, client)).isEmpty();
+      Files.delete(directory.resolve("data").resolve(TwinFile.twinOf("FORMAT")));
+      assertThat(scrub(server, client)).extracting(Damage::file).containsExactly("FORMAT");
     }
   }
 
