@@ -38,6 +38,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               "A key does not tell null from a missing field", CostTolerance::readsNulls),
           new CostTolerance(
               "A partial index for null also holds", CostTolerance::testsForUndefined),
+          new CostTolerance(
+              "An index with a collation serves no pattern", CostTolerance::readsAllStrings),
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
           new CostTolerance(
               "A wildcard index notes the paths with arrays in 64 bits",
@@ -178,6 +180,12 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && indexesOfMongod(excess)
             .map(index -> index.getDocument("partialFilterExpression", new BsonDocument()))
             .anyMatch(filter -> filter.containsValue(BsonNull.VALUE));
+  }
+
+  private static boolean readsAllStrings(Excess excess) {
+    return excess.tapdb.plan().equals("COLLSCAN")
+        && Values.text(excess.query.filter()).contains("/^")
+        && indexesOfMongod(excess).anyMatch(index -> index.containsKey("collation"));
   }
 
   private static Stream<BsonDocument> indexesOfMongod(Excess excess) {
