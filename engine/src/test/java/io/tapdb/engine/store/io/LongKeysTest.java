@@ -107,7 +107,7 @@ class LongKeysTest {
     flushEach(KEYS, LongKeysTest::distinct);
 
     assertThat(filesWithKeys()).isLessThan(10);
-    assertThat(maxKeyLength()).isEqualTo(Integer.MAX_VALUE);
+    Eventually.until("long keys are taken", () -> maxKeyLength() == Integer.MAX_VALUE);
 
     open(Long.MAX_VALUE);
     Compaction all = store.compact(List.of(INDEX));
