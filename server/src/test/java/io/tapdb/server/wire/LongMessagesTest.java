@@ -151,6 +151,12 @@ class LongMessagesTest {
 
   /** Refuses large buffers. */
   private static final class NoMemory extends PooledByteBufAllocator {
+    /** A part counts like the whole reply. */
+    @Override
+    public ByteBuf ioBuffer(int bytes, int most) {
+      return ioBuffer(LONG.length());
+    }
+
     @Override
     public ByteBuf ioBuffer(int bytes) {
       if (bytes > 1_000_000) {
