@@ -31,4 +31,4 @@ public record DataPlaneSetup(
     IntSupplier rollbackId,
     BooleanSupplier mustCopy,
     SyncRepair rollback,
-    SyncRepair initialSync) {}
+    Recopying initialSync) {}

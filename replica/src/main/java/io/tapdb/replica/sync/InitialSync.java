@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  *
  * <p>Confined to its own executor.
  */
-public final class InitialSync implements SyncRepair {
+public final class InitialSync implements Recopying {
   private static final long OPEN_MILLIS = 5000;
   private static final long MAX_OPEN_MILLIS = 60_000;
   private static final long FROM_START_NANOS = 5_000_000_000L;

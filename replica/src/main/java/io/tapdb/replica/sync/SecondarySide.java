@@ -177,7 +177,7 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
     catchUp.stop();
     fetching.stop();
     context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
-    SyncRepair sync = context.setup().initialSync();
+    Recopying sync = context.setup().initialSync();
     reopen(
         done -> sync.heal(plan, done),
         outcome -> {

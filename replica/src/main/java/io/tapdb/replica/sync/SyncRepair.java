@@ -31,16 +31,6 @@ public interface SyncRepair {
    */
   void begin(HostPort source, Consumer<Outcome> done);
 
-  /** Like {@link #begin}, for a copy that replaces damaged data. It never gives up for good. */
-  default void heal(HealingSurvey.Plan plan, Consumer<Outcome> done) {
-    begin(plan.source().host(), done);
-  }
-
-  /** Replaces the damaged data of an arbiter by none. */
-  default void discard(Consumer<Outcome> done) {
-    throw new UnsupportedOperationException();
-  }
-
   /**
    * After {@link Outcome#DONE}: the entry up to which the oplog must be applied before the data may
    * be read, because they are older than what could be read here before.

@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.bson.types.ObjectId;
 
@@ -126,9 +127,7 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
                 () -> 1,
                 () -> mustCopy,
                 (source, done) -> done.accept(SyncRepair.Outcome.TRY_ANOTHER),
-                (source, done) -> {
-                  throw new IllegalStateException("nothing is ever copied here");
-                }));
+                new NoCopy()));
     up = true;
     plane.updateView(view());
   }
@@ -283,5 +282,22 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
 
   OpTime applied() {
     return data.engine().published();
+  }
+
+  private static final class NoCopy implements Recopying {
+    @Override
+    public void begin(HostPort source, Consumer<Outcome> done) {
+      throw new IllegalStateException("nothing is ever copied here");
+    }
+
+    @Override
+    public void heal(HealingSurvey.Plan plan, Consumer<Outcome> done) {
+      begin(plan.source().host(), done);
+    }
+
+    @Override
+    public void discard(Consumer<Outcome> done) {
+      throw new IllegalStateException("nothing is ever damaged here");
+    }
   }
 }
