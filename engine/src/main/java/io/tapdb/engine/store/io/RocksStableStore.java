@@ -155,12 +155,7 @@ public final class RocksStableStore implements StableStore {
     try {
       Path present = new StoreDirectories(directory).present();
       RocksDB db = RocksDB.openReadOnly(settings.options(), present.toString());
-      try {
-        return new RocksStableStore(present, Method.FILES, settings, db, false);
-      } catch (RocksDBException unreadable) {
-        db.close();
-        throw unreadable;
-      }
+      return over(db, present, Method.FILES, settings, false);
     } catch (RocksDBException failure) {
       settings.close();
       throw RocksKeys.toIoException(failure);
@@ -175,8 +170,7 @@ public final class RocksStableStore implements StableStore {
       requireCurrent(directory);
       deleteLeftovers(directory);
       boolean links = mayLink && HardLinks.areSupportedIn(directory, FILE_PREFIX);
-      RocksDB db = settings.open(directory);
-      RocksStableStore store = new RocksStableStore(directory, method, settings, db, links);
+      RocksStableStore store = over(settings.open(directory), directory, method, settings, links);
       store.longKeys.start();
       store.compactor.start(store.longKeys::look);
       return store;
@@ -186,6 +180,21 @@ public final class RocksStableStore implements StableStore {
     } catch (RocksDBException failure) {
       settings.close();
       throw RocksKeys.toIoException(failure);
+    }
+  }
+
+  /**
+   * Takes over an open database, or closes it if the first reads meet damage: it would keep the
+   * directory locked against the copy that is to take its place.
+   */
+  private static RocksStableStore over(
+      RocksDB db, Path directory, Method method, RocksOptions settings, boolean links)
+      throws RocksDBException {
+    try {
+      return new RocksStableStore(directory, method, settings, db, links);
+    } catch (RocksDBException | RuntimeException unreadable) {
+      db.close();
+      throw unreadable;
     }
   }
 
