@@ -96,6 +96,7 @@ class CostJudgingTest {
           {find: 'c', filter: {$or: [{}]}, limit: 1}    | 0   | false | luck
           {find: 'c', filter: {$or: [{}]}, limit: 1}    | 0   | true  | none
           {find: 'c', filter: {$or: [{}]}}              | 0   | false | none
+          {aggregate: 'c', pipeline: [{$unset: 'b'}, {$match: {$or: [{}]}}, {$limit: 1}]} | 0 | false | luck
           {find: 'c', filter: {a: 1}, limit: 1}         | 0   | false | none
           {delete: 'c', deletes: [{q: {}, limit: 1}]}   | 0   | false | luck
           {delete: 'c', deletes: [{q: {}, limit: 0}]}   | 0   | false | none

@@ -207,8 +207,12 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     Query query = excess.query;
     return query.limitsUnsorted()
         && (query.writesOne()
-            || Values.text(query.filter()).contains("$or:")
+            || query.stages().stream().anyMatch(CostTolerance::matchesByOr)
             || (excess.mongod.plan().equals("COLLSCAN") && excess.tapdb.keys() > 0))
         && !excess.probe.costsTooMuch(query.unlimited());
+  }
+
+  private static boolean matchesByOr(BsonDocument stage) {
+    return stage.containsKey("$match") && Values.text(stage).contains("$or:");
   }
 }
