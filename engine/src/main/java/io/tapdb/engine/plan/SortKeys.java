@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Sorts rows by the values in their index keys, so that only the documents which the query returns
@@ -31,31 +32,52 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
     /** For each index that rows come from, its field for each part of the pattern. */
     private final IdentityHashMap<IndexEntry, int[]> fields = new IdentityHashMap<>();
 
-    /** For each index whose strings are in another order, how its values are read. */
+    /**
+     * For each index, how its values are read; empty if the bytes of all keys are in the order of
+     * the sort. Those cannot be compared with the sort key of a document.
+     */
     private final IdentityHashMap<IndexEntry, KeyDocuments> values = new IdentityHashMap<>();
 
     private Order() {}
 
-    /** The order for the rows of a step; null unless all come with keys that have its values. */
+    /**
+     * The order for the rows of a step; null unless some come with keys that have its values, and
+     * all others with their documents.
+     */
     public static Order of(PlanNode keys, SortPattern pattern, Collation collation) {
       Order order = new Order();
-      List<PlanNode> branches = keys instanceof Union ? keys.inputs() : List.of(keys);
-      for (PlanNode scan :
-          branches.stream().flatMap(each -> each.alternatives().stream()).toList()) {
+      boolean byValues = false;
+      for (PlanNode scan : branches(keys).toList()) {
         int[] own = scan instanceof IndexScan ? fieldsOf(pattern, scan.index()) : null;
-        if (own == null) {
+        if (own != null) {
+          order.fields.put(scan.index(), own);
+        } else if (!readsDocuments(scan)) {
           return null;
         }
-        order.fields.put(scan.index(), own);
-        if (!scan.index().collation().equals(collation)) {
-          Dependencies needed = new Dependencies();
-          pattern.parts().forEach(part -> needed.add(part.path().text()));
-          order.values.put(
-              scan.index(), KeyDocuments.of(scan.index(), needed, path -> false, false));
+        byValues |= own == null || !scan.index().collation().equals(collation);
+      }
+      if (byValues) {
+        Dependencies needed = new Dependencies();
+        pattern.parts().forEach(part -> needed.add(part.path().text()));
+        for (IndexEntry index : order.fields.keySet()) {
+          order.values.put(index, KeyDocuments.of(index, needed, path -> false, false));
         }
       }
-      // the two ways to make a sort key give different bytes
-      return order.values.isEmpty() || order.values.size() == order.fields.size() ? order : null;
+      return order.fields.isEmpty() ? null : order;
+    }
+
+    private static Stream<PlanNode> branches(PlanNode step) {
+      return step.alternatives().stream()
+          .flatMap(
+              way ->
+                  way instanceof Union
+                      ? way.inputs().stream().flatMap(Order::branches)
+                      : Stream.of(way));
+    }
+
+    /** Whether the rows of a step come with their documents, and so need no key to be sorted. */
+    public static boolean readsDocuments(PlanNode step) {
+      return step instanceof Fetch || step instanceof IdLookup;
     }
 
     private static int[] fieldsOf(SortPattern pattern, IndexEntry index) {
@@ -132,6 +154,12 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
         sorted = sort.sorted(input(), reader, (each, sorter) -> sorter.add(packed(each)));
       }
       for (Doc next = sorted.next(); next != null; next = sorted.next()) {
+        if (next.has("d")) {
+          row.clear();
+          row.recordId = 0;
+          row.document = next.get("d").doc();
+          return true;
+        }
         row.index = indexes.get(next.get("i").int32());
         row.recordId = next.get("r").int64();
         row.key = next.get("k").binaryData();
@@ -153,15 +181,26 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
       return row.document != null && filter.matches(row.document);
     }
 
+    /** A document that has been read is sorted itself, as by {@link SortRows}. */
     private KeyedDoc packed(Row row) {
+      byte[] key;
+      if (order.values.isEmpty()) {
+        key = sortKey(row);
+      } else {
+        Doc values =
+            row.document != null
+                ? row.document
+                : order.values.get(row.index).of(row, reader, stats);
+        key = sort.pattern().keyOf(values);
+      }
+      if (row.document != null) {
+        return new KeyedDoc(key, new DocWriter().put("d", row.document).build());
+      }
       if (numbers.putIfAbsent(row.index, indexes.size()) == null) {
         indexes.add(row.index);
       }
       DocWriter packed = new DocWriter(row.key.length + 40);
       packed.put("i", numbers.get(row.index)).put("r", row.recordId);
-      KeyDocuments values = order.values.get(row.index);
-      byte[] key =
-          values == null ? sortKey(row) : sort.pattern().keyOf(values.of(row, reader, stats));
       return new KeyedDoc(key, packed.put("k", Value.binary(0, row.key)).build());
     }
 

@@ -190,21 +190,29 @@ final class OrAccess {
     found.add(new Access(name, rows, spec.sort() == null, areNarrow(branches)));
   }
 
-  /** Only the ways whose keys can be sorted; empty if all can, or a branch has none. */
+  /**
+   * Only the ways whose keys can be sorted, or in a branch without one, those that read documents
+   * anyway; empty if these are all ways, or a branch has none.
+   */
   private List<List<Access>> withSortKeys(List<List<Access>> branches) {
     QuerySpec spec = paths.scope().spec();
     List<List<Access>> fewer = new ArrayList<>();
     boolean differs = false;
+    boolean sortsKeys = false;
     for (List<Access> ways : branches) {
       List<Access> kept = new ArrayList<>(ways);
-      differs |=
-          kept.removeIf(
-              way ->
-                  SortKeys.Order.of(withoutNeedlessFetch(way), spec.sort(), spec.collation())
-                      == null);
+      kept.removeIf(
+          way ->
+              SortKeys.Order.of(withoutNeedlessFetch(way), spec.sort(), spec.collation()) == null);
+      sortsKeys |= !kept.isEmpty();
+      if (kept.isEmpty()) {
+        kept.addAll(ways);
+        kept.removeIf(way -> !SortKeys.Order.readsDocuments(withoutNeedlessFetch(way)));
+      }
+      differs |= kept.size() < ways.size();
       fewer.add(kept);
     }
-    return differs && fewer.stream().noneMatch(List::isEmpty) ? fewer : List.of();
+    return differs && sortsKeys && fewer.stream().noneMatch(List::isEmpty) ? fewer : List.of();
   }
 
   private static PlanNode withoutNeedlessFetch(Access way) {

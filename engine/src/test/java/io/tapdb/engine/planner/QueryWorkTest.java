@@ -317,6 +317,19 @@ class QueryWorkTest {
   }
 
   @Test
+  void aUnionSortsKeysBesideDocumentsAndBesideKeysOfAnotherCollation() {
+    index("{zone: 1, at: 1}", "{x: 1, at: -1}, collation: {locale: 'en'}", "{name: 1}");
+    examines(
+        """
+        {$or: [{zone: {$gt: 2}}, {_id: 798}]} | 3 | 201 | 3
+        {$or: [{zone: {$gt: 2}}, {x: {$gt: 8}}]} | 3 | 280 | 3
+        {$or: [{zone: {$gt: 2}}, {name: 'Name798', gone: null}]} | 3 | 201 | 3
+        {$or: [{zone: {$gt: 2}}, {at: {$gt: 9}, $or: [{zone: {$lt: 1}}, {x: {$gt: 8}}]}]} | 3 | 490 | 3
+        """,
+        top(3, "{at: -1}"));
+  }
+
+  @Test
   void aSortOfKeysLeavesOutWhatChangesBeforeItsBatch() {
     index("{zone: 1, x: 1, at: 1}");
     FindRequest request = top(4, "{at: -1}").apply(TestEngine.query("{zone: 3, x: {$gt: 0}}"));
