@@ -75,7 +75,7 @@ final class Accounts {
    */
   void checkWayIsFree(Collection<Namespace> coming) {
     Set<Namespace> taken = new HashSet<>(coming);
-    new Selection(List.of("admin")).list(target).forEach(each -> taken.add(each.namespace()));
+    new Selection(List.of("admin")).list(target).forEach(each -> taken.add(each.name()));
     for (Namespace each : List.of(TEMP_USERS, TEMP_ROLES)) {
       if (taken.contains(each)) {
         throw new TapdbException(

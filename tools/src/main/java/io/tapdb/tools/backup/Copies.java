@@ -9,7 +9,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.link.feed.CopiedReader;
 import io.tapdb.tools.definitions.Endpoint;
-import io.tapdb.tools.definitions.Listed;
+import io.tapdb.tools.definitions.Shape;
 import java.util.Map;
 
 /** Copies collections and views from one endpoint to another, one after the other. */
@@ -70,11 +70,11 @@ final class Copies {
   }
 
   /** Defines a view, in place of the one that may be there. */
-  void view(Listed view, Namespace to, boolean exists) {
+  void view(Shape view, Namespace to, boolean exists) {
     if (exists) {
       target.write(to.database(), new DocWriter().put("drop", to.collection()).build());
     }
-    target.write(to.database(), view.create(to.collection()));
+    target.write(to.database(), view.copyAs(to).create());
   }
 
   /** A number with its noun. */

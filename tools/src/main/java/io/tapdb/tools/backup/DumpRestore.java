@@ -12,9 +12,9 @@ import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.link.clone.CloneRequest.Mode;
 import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.dump.Destination;
 import io.tapdb.tools.dump.Dump;
-import io.tapdb.tools.dump.Dumped;
 import io.tapdb.tools.dump.Loading;
 import io.tapdb.tools.dump.Shortfall;
 import io.tapdb.tools.dump.Survey;
@@ -41,7 +41,7 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
     List<String> refused = rehearse(survey, true);
     refused.forEach(terminal::warn);
     failIf(!refused.isEmpty(), "TapDB does not take these parts of the dump");
-    long count = survey.definitions().stream().map(Dumped::namespace).distinct().count();
+    long count = survey.definitions().stream().map(Shape::name).distinct().count();
     terminal.say(
         "Found no damage, and TapDB takes the definitions of "
             + Copies.count(Value.of(count), "collection or view", "collections and views"));
@@ -121,8 +121,7 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
       names.remove("admin");
       names.removeAll(new Accounts(survey::accounts, stage, terminal).databases());
     }
-    new Selection(names)
-        .requireAllIn(survey.definitions().stream().map(Dumped::listed).toList(), ORIGIN);
+    new Selection(names).requireAllIn(survey.definitions(), ORIGIN);
     return survey;
   }
 
@@ -135,20 +134,17 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
   }
 
   private void checkTarget(Survey survey, Endpoint target, Accounts accounts) {
-    List<Dumped> coming =
-        survey.definitions().stream()
-            .filter(each -> !survey.isRefused(each.namespace(), null))
-            .toList();
+    List<Shape> coming =
+        survey.definitions().stream().filter(each -> !survey.isRefused(each.name(), null)).toList();
     coming.stream()
-        .map(Dumped::namespace)
+        .map(Shape::name)
         .filter(name -> survey.mayReplay(name) || mode() == Mode.UPSERT)
         .forEach(name -> checkMayReplay(target, wishes.targetOf(name)));
-    Set<Namespace> taken =
-        wishes.prepare(coming.stream().map(Dumped::listed).toList(), target, accounts, terminal);
-    for (Dumped each : coming) {
-      Namespace name = wishes.targetOf(each.namespace());
+    Set<Namespace> taken = wishes.prepare(coming, target, accounts, terminal);
+    for (Shape each : coming) {
+      Namespace name = wishes.targetOf(each.name());
       failIf(
-          mode() == Mode.UPSERT && each.isTimeSeries() && taken.contains(name),
+          mode() == Mode.UPSERT && each.isSeries() && taken.contains(name),
           "--upsert cannot add to the time series collection \""
               + name
               + "\", whose _id is not unique");
@@ -214,9 +210,9 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
   }
 
   private void announce(Loading.Restored restored) {
-    Dumped dumped = restored.dumped();
-    String name = "\"" + wishes.targetOf(dumped.namespace()) + "\"";
-    if (dumped.listed().isView()) {
+    Shape dumped = restored.dumped();
+    String name = "\"" + wishes.targetOf(dumped.name()) + "\"";
+    if (dumped.isView()) {
       terminal.say("Restored view " + name);
       return;
     }
@@ -224,12 +220,12 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
         "Restored collection "
             + name
             + " from "
-            + Sizes.count(restored.documents(), dumped.isTimeSeries() ? "bucket" : "document")
+            + Sizes.count(restored.documents(), dumped.isSeries() ? "bucket" : "document")
             + (dump.hasOplog() ? " and the oplog" : "")
             + (restored.indexes() == 0
                 ? ""
                 : ", and built " + Copies.count(Value.of(restored.indexes()), "index", "indexes"))
-            + (LinkOptions.areIn(dumped.listed().options())
+            + (LinkOptions.areIn(dumped.options())
                 ? "; its mirror or sources are not restored"
                 : ""));
   }

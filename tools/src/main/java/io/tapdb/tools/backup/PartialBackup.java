@@ -10,8 +10,8 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.tools.definitions.Definitions;
 import io.tapdb.tools.definitions.Endpoint;
-import io.tapdb.tools.definitions.Listed;
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +36,7 @@ record PartialBackup(PartOptions parts, Path dir, Terminal terminal) {
 
   private void take(Endpoint source, Selection selection, Doc given, TakeBackup taking)
       throws IOException {
-    List<Listed> listed = selection.list(source);
+    List<Shape> listed = selection.list(source);
     selection.requireAllIn(listed, "The set");
     Doc hello = source.admin("hello");
     Value begun = hello.get("localTime");
@@ -65,8 +65,8 @@ record PartialBackup(PartOptions parts, Path dir, Terminal terminal) {
     }
   }
 
-  private void copy(Copies copies, Listed each) {
-    Namespace name = each.namespace();
+  private void copy(Copies copies, Shape each) {
+    Namespace name = each.name();
     if (each.isView()) {
       copies.view(each, name, false);
       return;

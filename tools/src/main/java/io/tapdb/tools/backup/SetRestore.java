@@ -9,8 +9,8 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.tools.definitions.Endpoint;
-import io.tapdb.tools.definitions.Listed;
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.definitions.Shape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
    * @param state continues the line that announces a collection
    */
   void run(String origin, String state) {
-    List<Listed> listed = wishes.selection().list(source);
+    List<Shape> listed = wishes.selection().list(source);
     Accounts accounts = new Accounts(source::documentsOf, target, terminal);
     // a database may have nothing but users, as admin usually does
     List<String> names = new ArrayList<>(wishes.selection().names());
@@ -32,13 +32,13 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
     new Selection(names).requireAllIn(listed, origin);
     Set<Namespace> taken = wishes.prepare(listed, target, accounts, terminal);
     Copies copies = new Copies(source, target, terminal, wishes.options(), Value.MISSING);
-    for (Listed each : listed) {
-      Namespace to = wishes.targetOf(each.namespace());
+    for (Shape each : listed) {
+      Namespace to = wishes.targetOf(each.name());
       if (each.isView()) {
         copies.view(each, to, taken.contains(to));
         terminal.say("Restored view \"" + to + "\"");
       } else {
-        terminal.say("Starting restore of collection \"" + each.namespace() + "\" " + state);
+        terminal.say("Starting restore of collection \"" + each.name() + "\" " + state);
         restore(copies, each, to);
       }
     }
@@ -52,9 +52,9 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
     }
   }
 
-  private void restore(Copies copies, Listed from, Namespace to) {
+  private void restore(Copies copies, Shape from, Namespace to) {
     long began = System.nanoTime();
-    Doc result = copies.collection(from.namespace(), to);
+    Doc result = copies.collection(from.name(), to);
     terminal.say(
         "Restored collection \""
             + to
@@ -67,7 +67,7 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
     if (LinkOptions.areIn(from.options())) {
       terminal.say("Its mirror or sources are not restored: it is an ordinary collection");
     }
-    reportExpired(from.namespace(), to);
+    reportExpired(from.name(), to);
   }
 
   /** The user may lack the right to count at the target; the source has the same ages. */

@@ -6,8 +6,8 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.definitions.Endpoint;
-import io.tapdb.tools.definitions.Listed;
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.definitions.Shape;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,16 +29,16 @@ record Wishes(Selection selection, Doc options, String rename, boolean users) {
 
   /** Refuses what is in the way at the target, and returns the names that are taken there. */
   Set<Namespace> prepare(
-      List<Listed> listed, Endpoint target, Accounts accounts, Terminal terminal) {
+      List<Shape> listed, Endpoint target, Accounts accounts, Terminal terminal) {
     Set<Namespace> taken = checkNames(listed, target);
     if (users) {
-      accounts.checkWayIsFree(listed.stream().map(Listed::namespace).toList());
+      accounts.checkWayIsFree(listed.stream().map(Shape::name).toList());
     }
     if (options.has("drop")) {
       List<Namespace> replaced =
           listed.stream()
               .filter(each -> !each.isView())
-              .map(each -> targetOf(each.namespace()))
+              .map(each -> targetOf(each.name()))
               .distinct()
               .filter(taken::contains)
               .toList();
@@ -59,17 +59,17 @@ record Wishes(Selection selection, Doc options, String rename, boolean users) {
   }
 
   /** Returns the names that the target has, unless one of them is in the way. */
-  private Set<Namespace> checkNames(List<Listed> listed, Endpoint target) {
-    Map<Namespace, Listed> wanted = new HashMap<>();
-    listed.forEach(each -> wanted.put(targetOf(each.namespace()), each));
+  private Set<Namespace> checkNames(List<Shape> listed, Endpoint target) {
+    Map<Namespace, Shape> wanted = new HashMap<>();
+    listed.forEach(each -> wanted.put(targetOf(each.name()), each));
     List<String> databases = wanted.keySet().stream().map(Namespace::database).distinct().toList();
-    List<Listed> taken =
+    List<Shape> taken =
         databases.isEmpty() ? new ArrayList<>() : new Selection(databases).list(target);
-    taken.removeIf(each -> !wanted.containsKey(each.namespace()));
+    taken.removeIf(each -> !wanted.containsKey(each.name()));
     if (!taken.isEmpty() && !replace()) {
       String names =
           taken.stream()
-              .map(each -> '"' + each.namespace().toString() + '"')
+              .map(each -> '"' + each.name().toString() + '"')
               .collect(Collectors.joining(", "));
       throw new TapdbException(
           ErrorCode.NAMESPACE_EXISTS,
@@ -78,17 +78,17 @@ record Wishes(Selection selection, Doc options, String rename, boolean users) {
               + (taken.size() == 1 ? " already exists" : " already exist")
               + "; use --drop, --upsert or --as NAME");
     }
-    for (Listed each : taken) {
-      if (each.isView() != wanted.get(each.namespace()).isView()) {
+    for (Shape each : taken) {
+      if (each.isView() != wanted.get(each.name()).isView()) {
         throw new TapdbException(
             ErrorCode.NAMESPACE_EXISTS,
             "\""
-                + each.namespace()
+                + each.name()
                 + "\" already exists as a "
                 + (each.isView() ? "view" : "collection")
                 + "; drop it, or give --as NAME");
       }
     }
-    return taken.stream().map(Listed::namespace).collect(Collectors.toSet());
+    return taken.stream().map(Shape::name).collect(Collectors.toSet());
   }
 }

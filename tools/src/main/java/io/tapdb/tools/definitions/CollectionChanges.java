@@ -42,7 +42,7 @@ final class CollectionChanges {
   private static final String PIPELINE = "pipeline";
   private static final String COLLATION = "collation";
 
-  private final Definition wanted;
+  private final CollectionFile wanted;
   private final Namespace namespace;
   private final boolean drops;
   private final List<Change> changes = new ArrayList<>();
@@ -50,9 +50,9 @@ final class CollectionChanges {
   /** The indexes that the file lacks, and that no change drops so far. */
   private final Map<String, Doc> surplus = new LinkedHashMap<>();
 
-  private CollectionChanges(Definition wanted, boolean drops) {
+  private CollectionChanges(CollectionFile wanted, boolean drops) {
     this.wanted = wanted;
-    this.namespace = wanted.namespace();
+    this.namespace = wanted.name();
     this.drops = drops;
   }
 
@@ -62,20 +62,20 @@ final class CollectionChanges {
    * @param present null if there is no such collection
    * @param drops whether indexes may be dropped
    */
-  static List<Change> of(Definition wanted, Definition present, boolean drops) {
+  static List<Change> of(CollectionFile wanted, CollectionFile present, boolean drops) {
     CollectionChanges plan = new CollectionChanges(wanted, drops);
-    Listed listed = wanted.listed();
+    Shape listed = wanted.shape();
     if (present == null) {
       plan.add(
           listed.isView() ? "create the view" : "create the collection",
-          new DocWriter().copyAll(listed.create(plan.namespace.collection())));
+          new DocWriter().copyAll(listed.create()));
       plan.dropDefaultIndex();
       plan.indexes(Map.of());
-    } else if (present.listed().isView() != listed.isView()) {
+    } else if (present.shape().isView() != listed.isView()) {
       plan.impossible("a view and a collection cannot be turned into each other");
     } else {
-      plan.options(present.listed().options(), listed.options());
-      plan.indexes(present.indexes());
+      plan.options(present.shape().options(), listed.options());
+      plan.indexes(byName(present));
     }
     plan.readers(present == null ? List.of() : present.readers());
     return plan.changes;
@@ -117,7 +117,7 @@ final class CollectionChanges {
     if (texts.isEmpty()) {
       return;
     }
-    if (wanted.listed().isView()) {
+    if (wanted.shape().isView()) {
       // with access control, collMod takes neither without the other
       fields.putIfAbsent(VIEW_ON, present.get(VIEW_ON));
       fields.putIfAbsent(PIPELINE, present.get(PIPELINE));
@@ -147,7 +147,7 @@ final class CollectionChanges {
 
   /** A new time series collection has an index, which the file may define in another way. */
   private void dropDefaultIndex() {
-    Value option = wanted.listed().options().get(TimeSeries.OPTION);
+    Value option = wanted.shape().options().get(TimeSeries.OPTION);
     Doc series = option.isDocument() ? option.doc() : Doc.EMPTY;
     if (series.get("metaField").isString() && series.get("timeField").isString()) {
       Doc implied =
@@ -155,7 +155,7 @@ final class CollectionChanges {
               .defaultIndex();
       String name = implied.get("name").string();
       Value key = implied.get("key");
-      if (wanted.indexes().values().stream()
+      if (byName(wanted).values().stream()
           .anyMatch(
               index ->
                   Docs.same(index.get("key"), key)
@@ -168,9 +168,8 @@ final class CollectionChanges {
   /** Drops last, so that an index stays until those that take over its work are built. */
   private void indexes(Map<String, Doc> present) {
     surplus.putAll(present);
-    surplus.keySet().removeAll(wanted.indexes().keySet());
-    wanted
-        .indexes()
+    surplus.keySet().removeAll(byName(wanted).keySet());
+    byName(wanted)
         .forEach(
             (name, index) -> {
               if (present.containsKey(name)) {
@@ -262,7 +261,7 @@ final class CollectionChanges {
   }
 
   private Doc withCollationOfCollection(Doc index) {
-    Value collation = wanted.listed().options().get(COLLATION);
+    Value collation = wanted.shape().options().get(COLLATION);
     return new DocWriter().copyAll(index).put(COLLATION, collation).build();
   }
 
@@ -279,6 +278,10 @@ final class CollectionChanges {
         || (stored.isMissing()
             && written.sameBytes(Value.FALSE)
             && OFF_IF_MISSING.contains(option));
+  }
+
+  private static Map<String, Doc> byName(CollectionFile file) {
+    return Docs.byName(file.toDoc(), "indexes", "name");
   }
 
   private DocWriter createIndex(Doc index) {

@@ -71,12 +71,12 @@ final class DefinitionFiles {
   }
 
   /** The definitions of all collections and views, by their files. */
-  Map<Path, Definition> collections() throws IOException {
-    Map<Path, Definition> found = new TreeMap<>();
+  Map<Path, CollectionFile> collections() throws IOException {
+    Map<Path, CollectionFile> found = new TreeMap<>();
     if (Files.isDirectory(collections)) {
       try (Stream<Path> files = Files.list(collections)) {
         for (Path file : files.filter(each -> each.toString().endsWith(SUFFIX)).toList()) {
-          found.put(file, read(file, Definition::parse));
+          found.put(file, read(file, CollectionFile::parse));
         }
       }
     }

@@ -41,17 +41,17 @@ public final class Definitions {
 
   /** Writes the files, and removes those of collections that are gone. */
   public void save() throws IOException {
-    List<Listed> listed = selection.list(set);
+    List<Shape> listed = selection.list(set);
     selection.requireAllIn(listed, "The set");
-    Map<Path, Definition> before = files.collections();
-    for (Listed each : listed) {
-      Path file = files.fileOf(each.namespace());
-      files.write(file, Definition.of(each, set).toDoc());
+    Map<Path, CollectionFile> before = files.collections();
+    for (Shape each : listed) {
+      Path file = files.fileOf(each.name());
+      files.write(file, CollectionFile.of(each, set).toDoc());
       before.remove(file);
-      say.accept((each.isView() ? "View " : "Collection ") + each.namespace() + " to " + file);
+      say.accept((each.isView() ? "View " : "Collection ") + each.name() + " to " + file);
     }
-    for (Map.Entry<Path, Definition> stale : before.entrySet()) {
-      if (selection.has(stale.getValue().namespace())) {
+    for (Map.Entry<Path, CollectionFile> stale : before.entrySet()) {
+      if (selection.has(stale.getValue().name())) {
         Files.delete(stale.getKey());
         say.accept("Removed " + stale.getKey());
       }
@@ -144,18 +144,16 @@ public final class Definitions {
   }
 
   private List<Change> ofCollections(boolean drops, Rehearsal.Stages stages) throws IOException {
-    Map<Namespace, Definition> present = new HashMap<>();
-    selection
-        .list(set)
-        .forEach(each -> present.put(each.namespace(), new Definition(each, Map.of(), List.of())));
+    Map<Namespace, Shape> present = new HashMap<>();
+    selection.list(set).forEach(each -> present.put(each.name(), each));
     Map<Namespace, List<Change>> changes = new LinkedHashMap<>();
-    for (Definition wanted : wanted()) {
-      Definition bare = present.get(wanted.namespace());
-      Definition there = bare == null ? null : Definition.of(bare.listed(), set);
+    for (CollectionFile wanted : wanted()) {
+      Shape bare = present.get(wanted.name());
+      CollectionFile there = bare == null ? null : CollectionFile.of(bare, set);
       List<Change> needed = CollectionChanges.of(wanted, there, drops);
-      changes.put(wanted.namespace(), needed);
+      changes.put(wanted.name(), needed);
       if (there != null && !needed.isEmpty()) {
-        present.put(wanted.namespace(), there);
+        present.put(wanted.name(), there.shape());
       }
     }
     if (changes.values().stream().flatMap(List::stream).anyMatch(Change::hasCommands)) {
@@ -168,18 +166,18 @@ public final class Definitions {
     return changes.values().stream().flatMap(List::stream).toList();
   }
 
-  private List<Definition> wanted() throws IOException {
-    Map<Namespace, Definition> wanted = new HashMap<>();
-    for (Map.Entry<Path, Definition> file : files.collections().entrySet()) {
-      Namespace namespace = file.getValue().namespace();
+  private List<CollectionFile> wanted() throws IOException {
+    Map<Namespace, CollectionFile> wanted = new HashMap<>();
+    for (Map.Entry<Path, CollectionFile> file : files.collections().entrySet()) {
+      Namespace namespace = file.getValue().name();
       if (selection.has(namespace) && wanted.put(namespace, file.getValue()) != null) {
         throw new IOException(file.getKey() + " is the second file that defines " + namespace);
       }
     }
-    List<Definition> ordered = new ArrayList<>(wanted.values());
-    ordered.sort(Comparator.comparing(Definition::listed, Listed.ORDER));
+    List<CollectionFile> ordered = new ArrayList<>(wanted.values());
+    ordered.sort(Comparator.comparing(CollectionFile::shape, Shape.ORDER));
     selection.requireAllIn(
-        ordered.stream().map(Definition::listed).toList(), files.directory().toString());
+        ordered.stream().map(CollectionFile::shape).toList(), files.directory().toString());
     return ordered;
   }
 }

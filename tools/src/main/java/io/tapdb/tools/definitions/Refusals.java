@@ -4,7 +4,6 @@ package io.tapdb.tools.definitions;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,24 +30,22 @@ public final class Refusals {
    * Tries one collection or view. The indexes of one that is refused are not tried.
    *
    * @param stage an empty node, which is empty again afterwards
-   * @param indexes as {@code listIndexes} shows them
    */
-  public static List<Refusal> of(Rehearsal.Stage stage, Listed listed, List<Doc> indexes) {
-    String database = listed.namespace().database();
-    String name = listed.namespace().collection();
-    String reason = reason(stage, database, listed.create(name));
+  public static List<Refusal> of(Rehearsal.Stage stage, Shape shape) {
+    String database = shape.name().database();
+    String reason = reason(stage, database, shape.create());
     if (reason != null) {
       return List.of(new Refusal(null, reason));
     }
-    listed.dropDisplacedIndex(name, indexes).ifPresent(drop -> stage.write(database, drop));
+    shape.dropDisplacedIndex().ifPresent(drop -> stage.write(database, drop));
     List<Refusal> refusals = new ArrayList<>();
-    for (Doc index : listed.secondary(indexes)) {
-      reason = reason(stage, database, listed.createIndexes(name, List.of(index)));
+    for (Doc index : shape.indexes()) {
+      reason = reason(stage, database, shape.createIndexes(List.of(index)));
       if (reason != null) {
         refusals.add(new Refusal(index.get("name").string(), reason));
       }
     }
-    stage.write(database, new DocWriter().put("drop", name).build());
+    stage.write(database, shape.command("drop").build());
     return refusals;
   }
 

@@ -4,7 +4,6 @@ package io.tapdb.tools.definitions;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.DocWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
@@ -42,11 +41,11 @@ public final class Rehearsal {
    *
    * @param present the collections and views of the set; with their indexes if they change
    */
-  void run(Collection<Definition> present, Map<Namespace, List<Change>> changes) {
+  void run(Collection<Shape> present, Map<Namespace, List<Change>> changes) {
     Set<Namespace> untried = new HashSet<>();
-    for (Definition each : present) {
+    for (Shape each : present) {
       if (!define(each)) {
-        untried.add(each.namespace());
+        untried.add(each.name());
       }
     }
     changes.replaceAll(
@@ -54,15 +53,13 @@ public final class Rehearsal {
   }
 
   /** Defines what the set has. Returns false if the stage refuses it, as a newer set may have. */
-  private boolean define(Definition present) {
-    String database = present.namespace().database();
-    String name = present.namespace().collection();
+  private boolean define(Shape present) {
+    String database = present.name().database();
+
     try {
-      stage.write(database, present.listed().create(name));
+      stage.write(database, present.create());
       if (!present.indexes().isEmpty()) {
-        DocWriter create = new DocWriter().put("createIndexes", name);
-        stage.write(
-            database, create.put("indexes", Docs.array(present.indexes().values())).build());
+        stage.write(database, present.createIndexes(present.indexes()));
       }
       return true;
     } catch (TapdbException refused) {

@@ -58,17 +58,17 @@ public record Selection(List<String> names) {
   }
 
   /** The collections and then the views that it has at an endpoint, each in order of names. */
-  public List<Listed> list(Endpoint at) {
-    List<Listed> found = new ArrayList<>();
+  public List<Shape> list(Endpoint at) {
+    List<Shape> found = new ArrayList<>();
     for (String database : databases(at)) {
       for (Doc row : at.all(database, new DocWriter().put("listCollections", 1).build())) {
         Namespace namespace = new Namespace(database, row.get("name").string());
         if (has(namespace)) {
-          found.add(new Listed(namespace, row.get("options").doc()));
+          found.add(new Shape(namespace, row.get("options").doc()));
         }
       }
     }
-    found.sort(Listed.ORDER);
+    found.sort(Shape.ORDER);
     return found;
   }
 
@@ -89,9 +89,9 @@ public record Selection(List<String> names) {
    *
    * @param where what they are the content of, for the error
    */
-  public void requireAllIn(List<Listed> found, String where) {
+  public void requireAllIn(List<Shape> found, String where) {
     for (String name : names) {
-      if (found.stream().noneMatch(each -> names(name, each.namespace()))) {
+      if (found.stream().noneMatch(each -> names(name, each.name()))) {
         throw new TapdbException(
             ErrorCode.NAMESPACE_NOT_FOUND,
             where

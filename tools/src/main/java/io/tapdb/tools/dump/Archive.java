@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Shape;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class Archive implements Dump {
   private static final int FIRST_BYTE_OF_GZIP = 0x1F;
 
   private final Path file;
-  private final List<Dumped> definitions = new ArrayList<>();
+  private final List<Shape> definitions = new ArrayList<>();
   private BsonStream in;
   private boolean isRead;
 
@@ -78,8 +79,8 @@ final class Archive implements Dump {
       byte[] json = text(each, "metadata").getBytes(StandardCharsets.UTF_8);
       definitions.add(
           json.length == 0
-              ? Dumped.of(namespace, Doc.EMPTY)
-              : Dumped.parse(namespace, json, "the definition of " + namespace + " in " + name));
+              ? new Shape(namespace, Doc.EMPTY)
+              : Metadata.parse(namespace, json, "the definition of " + namespace + " in " + name));
     }
   }
 
@@ -89,7 +90,7 @@ final class Archive implements Dump {
   }
 
   private Namespace namespace(Doc header) throws IOException {
-    return Dumped.named(text(header, "db"), text(header, "collection"));
+    return Metadata.named(text(header, "db"), text(header, "collection"));
   }
 
   private String text(Doc header, String field) throws IOException {
@@ -100,13 +101,13 @@ final class Archive implements Dump {
   }
 
   @Override
-  public List<Dumped> definitions() {
-    return definitions.stream().filter(each -> !each.namespace().equals(OPLOG)).toList();
+  public List<Shape> definitions() {
+    return definitions.stream().filter(each -> !each.name().equals(OPLOG)).toList();
   }
 
   @Override
   public boolean hasOplog() {
-    return definitions.stream().anyMatch(each -> each.namespace().equals(OPLOG));
+    return definitions.stream().anyMatch(each -> each.name().equals(OPLOG));
   }
 
   @Override
@@ -123,11 +124,11 @@ final class Archive implements Dump {
     isRead = true;
     Set<Namespace> due = new HashSet<>();
     Map<Namespace, Begun> begun = new HashMap<>();
-    for (Dumped each : definitions) {
-      if (each.listed().isView()) {
-        begun.put(each.namespace(), new Begun(null));
+    for (Shape each : definitions) {
+      if (each.isView()) {
+        begun.put(each.name(), new Begun(null));
       } else {
-        due.add(each.stream());
+        due.add(Metadata.stream(each));
       }
     }
     while (!in.isAtEnd()) {

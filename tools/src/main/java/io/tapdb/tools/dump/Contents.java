@@ -5,8 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.definitions.Listed;
-import java.util.Comparator;
+import io.tapdb.tools.definitions.Shape;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,29 +30,27 @@ final class Contents {
     LOST
   }
 
-  private final Map<Namespace, Dumped> all = new HashMap<>();
+  private final Map<Namespace, Shape> all = new HashMap<>();
   private final Set<Namespace> unknown = new LinkedHashSet<>();
   private final Predicate<Namespace> isChosen;
 
-  Contents(List<Dumped> definitions, Predicate<Namespace> isChosen) {
+  Contents(List<Shape> definitions, Predicate<Namespace> isChosen) {
     this.isChosen = isChosen;
-    definitions.stream().filter(each -> isChosen.test(each.namespace())).forEach(this::put);
+    definitions.stream().filter(each -> isChosen.test(each.name())).forEach(this::put);
   }
 
-  private void put(Dumped dumped) {
-    all.put(dumped.namespace(), dumped);
+  private void put(Shape dumped) {
+    all.put(dumped.name(), dumped);
   }
 
   /** Null if there is none. */
-  Dumped get(Namespace name) {
+  Shape get(Namespace name) {
     return all.get(name);
   }
 
   /** The collections, and then the views. */
-  List<Dumped> all() {
-    return all.values().stream()
-        .sorted(Comparator.comparing(Dumped::listed, Listed.ORDER))
-        .toList();
+  List<Shape> all() {
+    return all.values().stream().sorted(Shape.ORDER).toList();
   }
 
   /** The collections that have changes, but are neither defined nor dropped. */
@@ -67,9 +64,7 @@ final class Contents {
         || (name.isViewList() && change.kind().equals("drop"))) {
       // each collection has a drop of its own
       all.values()
-          .removeIf(
-              each ->
-                  each.listed().isView() && each.namespace().database().equals(name.database()));
+          .removeIf(each -> each.isView() && each.name().database().equals(name.database()));
       return Effect.NONE;
     }
     if (change.kind().equals("renameCollection")) {
@@ -97,41 +92,41 @@ final class Contents {
   /** MongoDB also keeps a view for each time series collection. */
   private void followView(Namespace name, Change change) {
     Value source = change.body().get("viewOn");
-    if ((all.containsKey(name) && !get(name).listed().isView())
+    if ((all.containsKey(name) && !get(name).isView())
         || source.sameBytes(Value.of(name.buckets().collection()))) {
       return;
     }
     if (change.kind().equals("d")) {
       all.remove(name);
     } else {
-      put(Dumped.of(name, change.body().without("_id")));
+      put(new Shape(name, change.body().without("_id")));
     }
   }
 
   private Effect create(Namespace name, Doc options) {
-    if (all.containsKey(name) && !get(name).listed().isView()) {
+    if (all.containsKey(name) && !get(name).isView()) {
       return Effect.NONE;
     }
     put(
-        Dumped.of(
+        new Shape(
             name,
             options.has("timeseries") ? options.without("validator", "clusteredIndex") : options));
-    return get(name).listed().isView() ? Effect.NONE : Effect.CREATE;
+    return get(name).isView() ? Effect.NONE : Effect.CREATE;
   }
 
   private Effect drop(Namespace name) {
     unknown.remove(name);
-    Dumped dropped = all.remove(name);
-    return dropped == null || dropped.listed().isView() ? Effect.NONE : Effect.DROP;
+    Shape dropped = all.remove(name);
+    return dropped == null || dropped.isView() ? Effect.NONE : Effect.DROP;
   }
 
   private Effect alter(Namespace name, Change change) {
-    Dumped present = get(name);
-    if (present != null && present.listed().isView() && change.kind().equals("collMod")) {
-      put(Dumped.of(name, changed(present, change, "viewOn", "pipeline")));
+    Shape present = get(name);
+    if (present != null && present.isView() && change.kind().equals("collMod")) {
+      put(new Shape(name, changed(present, change, "viewOn", "pipeline")));
       return Effect.NONE;
     }
-    if (present == null || present.listed().isView()) {
+    if (present == null || present.isView()) {
       unknown.add(name);
       return Effect.NONE;
     }
@@ -142,15 +137,15 @@ final class Contents {
     if (indexes == null) {
       return Effect.LOST;
     }
-    put(new Dumped(new Listed(name, changed(present, change, "validator")), indexes));
+    put(present.withOptions(changed(present, change, "validator")).withIndexes(indexes));
     return change.kind().equals("collMod") && change.body().without("index").size() > 1
         ? Effect.MODIFY
         : Effect.NONE;
   }
 
   /** The present options, with those of the named ones that a command sets. */
-  private static Doc changed(Dumped present, Change change, String... names) {
-    Doc options = present.listed().options();
+  private static Doc changed(Shape present, Change change, String... names) {
+    Doc options = present.options();
     for (String name : names) {
       if (change.body().has(name)) {
         options = DocEdits.with(options, name, change.body().get(name));

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.clone.CloneRequest.Mode;
 import io.tapdb.tools.definitions.Endpoint;
+import io.tapdb.tools.definitions.Shape;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,20 +58,19 @@ public record Destination(
   }
 
   /** Creates a collection or view; returns false if one that exists is kept to be added to. */
-  boolean create(Dumped dumped) {
-    Namespace name = nameOf(dumped.namespace());
+  boolean create(Shape dumped) {
+    Namespace name = nameOf(dumped.name());
     if (exists(name)) {
       if (mode == Mode.CREATE) {
         throw new TapdbException(
             ErrorCode.NAMESPACE_EXISTS, "Collection \"" + name + "\" already exists");
       }
-      if (mode == Mode.UPSERT && !dumped.listed().isView()) {
+      if (mode == Mode.UPSERT && !dumped.isView()) {
         return false;
       }
-      drop(dumped.namespace());
+      drop(dumped.name());
     }
-    Doc command = dumped.as(name).create(name.collection());
-    write(name, suspended(command));
+    write(name, suspended(dumped.copyAs(name).create()));
     return true;
   }
 
@@ -99,20 +99,17 @@ public record Destination(
         suspended(new DocWriter().put("collMod", name.collection()).copyAll(options).build()));
   }
 
-  void index(Dumped dumped, List<Doc> indexes) {
+  void index(Shape dumped, List<Doc> indexes) {
     if (!expires && indexes.stream().anyMatch(each -> each.has("expireAfterSeconds"))) {
-      modify(dumped.namespace(), new DocWriter().put("expiry", false).build());
+      modify(dumped.name(), new DocWriter().put("expiry", false).build());
     }
-    Namespace name = nameOf(dumped.namespace());
+    Shape copy = dumped.copyAs(nameOf(dumped.name()));
     try {
-      dumped
-          .listed()
-          .dropDisplacedIndex(name.collection(), dumped.indexes())
-          .ifPresent(drop -> write(name, drop));
+      copy.dropDisplacedIndex().ifPresent(drop -> write(copy.name(), drop));
     } catch (TapdbException goneOrNotAllowed) {
       // if it is still in the way, the next command says so
     }
-    write(name, dumped.listed().createIndexes(name.collection(), indexes));
+    write(copy.name(), copy.createIndexes(indexes));
   }
 
   private void write(Namespace name, Doc command) {

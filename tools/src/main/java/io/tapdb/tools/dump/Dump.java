@@ -3,6 +3,7 @@ package io.tapdb.tools.dump;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.definitions.Shape;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public interface Dump extends Closeable {
   }
 
   /** Its collections and views, also those of the system. */
-  List<Dumped> definitions();
+  List<Shape> definitions();
 
   boolean hasOplog();
 

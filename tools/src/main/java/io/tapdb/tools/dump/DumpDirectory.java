@@ -4,7 +4,7 @@ package io.tapdb.tools.dump;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.definitions.DefinitionJson;
-import io.tapdb.tools.definitions.Listed;
+import io.tapdb.tools.definitions.Shape;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class DumpDirectory implements Dump {
   /** Follows the beginning of a name that is too long for a file, and precedes its hash. */
   private static final String SHORTENED = "%24";
 
-  private final List<Dumped> definitions = new ArrayList<>();
+  private final List<Shape> definitions = new ArrayList<>();
   private final Map<Namespace, Path> streams = new LinkedHashMap<>();
   private final Path oplog;
 
@@ -106,23 +106,22 @@ final class DumpDirectory implements Dump {
         directory.toAbsolutePath().normalize().toUri().getPath().replaceFirst(".*/([^/]+)/$", "$1");
     Map<String, Path> documents = files(directory, DOCUMENTS);
     for (Map.Entry<String, Path> file : files(directory, METADATA).entrySet()) {
-      Dumped dumped = definition(database, file.getKey(), file.getValue());
+      Shape dumped = definition(database, file.getKey(), file.getValue());
       definitions.add(dumped);
-      String stem =
-          dumped.isTimeSeries() ? stemOfBuckets(dumped, documents.keySet()) : file.getKey();
+      String stem = dumped.isSeries() ? stemOfBuckets(dumped, documents.keySet()) : file.getKey();
       Path stream = documents.remove(stem);
-      if (!dumped.listed().isView()) {
+      if (!dumped.isView()) {
         streams.putIfAbsent(
-            dumped.stream(), stream == null ? directory.resolve(stem + DOCUMENTS) : stream);
+            Metadata.stream(dumped), stream == null ? directory.resolve(stem + DOCUMENTS) : stream);
       }
     }
     for (Map.Entry<String, Path> file : documents.entrySet()) {
-      Namespace name = Dumped.named(database, decoded(file.getKey()));
+      Namespace name = Metadata.named(database, decoded(file.getKey()));
       if (name.isBuckets() || file.getKey().contains(SHORTENED)) {
         throw new IOException(
             file.getValue() + " lacks the " + METADATA + " that defines its collection");
       }
-      definitions.add(Dumped.of(name, Doc.EMPTY));
+      definitions.add(new Shape(name, Doc.EMPTY));
       if (streams.put(name, file.getValue()) != null) {
         throw new IOException(
             file.getValue()
@@ -134,20 +133,20 @@ final class DumpDirectory implements Dump {
   }
 
   /** A file that was renamed gives its collection the new name. */
-  private static Dumped definition(String database, String stem, Path file) throws IOException {
-    Namespace name = Dumped.named(database, decoded(stem));
+  private static Shape definition(String database, String stem, Path file) throws IOException {
+    Namespace name = Metadata.named(database, decoded(stem));
     try (InputStream in = BsonStream.open(file)) {
-      Dumped read = Dumped.parse(name, in.readNBytes(DefinitionJson.MAX_BYTES), file.toString());
+      Shape read = Metadata.parse(name, in.readNBytes(DefinitionJson.MAX_BYTES), file.toString());
       return stem.contains(SHORTENED)
           ? read
-          : new Dumped(new Listed(name, read.listed().options()), read.indexes());
+          : new Shape(name, read.uuid(), read.options(), read.indexes());
     } catch (EOFException | ZipException malformed) {
       throw new IOException(file + " is damaged: " + malformed.getMessage(), malformed);
     }
   }
 
-  private static String stemOfBuckets(Dumped series, Set<String> stems) {
-    String name = series.stream().collection();
+  private static String stemOfBuckets(Shape series, Set<String> stems) {
+    String name = Metadata.stream(series).collection();
     String ending = SHORTENED + hash(name);
     return stems.stream()
         .filter(stem -> decoded(stem).equals(name) || stem.endsWith(ending))
@@ -174,7 +173,7 @@ final class DumpDirectory implements Dump {
   }
 
   @Override
-  public List<Dumped> definitions() {
+  public List<Shape> definitions() {
     return definitions;
   }
 

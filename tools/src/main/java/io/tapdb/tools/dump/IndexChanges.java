@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.Endpoint;
+import io.tapdb.tools.definitions.Shape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ final class IndexChanges {
   private IndexChanges() {}
 
   /** The indexes after a command; null if the command is not known. */
-  static List<Doc> after(Dumped collection, Change change) {
+  static List<Doc> after(Shape collection, Change change) {
     if (change.body().has("names")) {
       // as TapDB 0.6.0 shows them, without specifications
       return null;
@@ -65,14 +66,14 @@ final class IndexChanges {
   }
 
   /** The index of a time series collection that an index on its buckets stands for. */
-  private static Doc onMeasurements(Doc spec, Dumped series) {
+  private static Doc onMeasurements(Doc spec, Shape series) {
     if (spec.get("originalSpec").isDocument()) {
       return spec.get("originalSpec").doc();
     }
-    if (!series.isTimeSeries()) {
+    if (!series.isSeries()) {
       return spec;
     }
-    Value meta = series.listed().options().get("timeseries").doc().get("metaField");
+    Value meta = series.options().get("timeseries").doc().get("metaField");
     Map<String, Value> key = new LinkedHashMap<>();
     FieldCursor field = spec.get("key").doc().fields();
     while (field.next()) {

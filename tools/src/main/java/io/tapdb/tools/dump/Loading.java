@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.tools.definitions.Endpoint;
+import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class Loading implements AutoCloseable {
    * @param documents or buckets, apart from those that the oplog adds or removes in the set
    * @param indexes how many were built
    */
-  public record Restored(Dumped dumped, long documents, int indexes) {}
+  public record Restored(Shape dumped, long documents, int indexes) {}
 
   private final Survey survey;
   private final Destination to;
@@ -71,8 +72,8 @@ public final class Loading implements AutoCloseable {
    */
   public long documents(LongConsumer written) throws IOException {
     progress = written;
-    List<Dumped> before = contents.all();
-    before.forEach(each -> shortfall.pending(label(each.namespace()), "is not restored"));
+    List<Shape> before = contents.all();
+    before.forEach(each -> shortfall.pending(label(each.name()), "is not restored"));
     if (survey.dump().hasOplog()) {
       shortfall.pending(
           OPLOG, "is not replayed to its end, so the documents are of different moments");
@@ -85,7 +86,7 @@ public final class Loading implements AutoCloseable {
     inserts.await();
     shortfall.done(OPLOG);
     before.stream()
-        .map(Dumped::namespace)
+        .map(Shape::name)
         .filter(name -> contents.get(name) == null)
         .map(this::label)
         .forEach(shortfall::done);
@@ -105,23 +106,23 @@ public final class Loading implements AutoCloseable {
       inserts.await();
       return oplog;
     }
-    Dumped dumped = contents.get(stream.withoutBuckets());
+    Shape dumped = contents.get(stream.withoutBuckets());
     if (dumped == null) {
       return survey.accountsIn(stream);
     }
     Filling filling = create(dumped);
-    return dumped.isTimeSeries() && survey.dump().hasOplog()
-        ? buckets.sift(dumped.namespace(), survey::mayChange, filling.sink(), filling::refused)
+    return dumped.isSeries() && survey.dump().hasOplog()
+        ? buckets.sift(dumped.name(), survey::mayChange, filling.sink(), filling::refused)
         : filling.sink();
   }
 
-  private Filling create(Dumped dumped) {
+  private Filling create(Shape dumped) {
     inserts.check();
     shortfall.pending(
-        label(dumped.namespace()),
+        label(dumped.name()),
         "lacks documents" + (dumped.indexes().isEmpty() ? "" : " and indexes"));
     Filling filling = new Filling(dumped, to.create(dumped));
-    fillings.put(dumped.namespace(), filling);
+    fillings.put(dumped.name(), filling);
     return filling;
   }
 
@@ -174,30 +175,30 @@ public final class Loading implements AutoCloseable {
   public void finish(Consumer<Restored> listener) throws IOException {
     Consumer<Restored> done =
         restored -> {
-          shortfall.done(label(restored.dumped().namespace()));
+          shortfall.done(label(restored.dumped().name()));
           listener.accept(restored);
         };
-    Map<Boolean, List<Dumped>> views =
-        contents.all().stream().collect(Collectors.partitioningBy(each -> each.listed().isView()));
+    Map<Boolean, List<Shape>> views =
+        contents.all().stream().collect(Collectors.partitioningBy(each -> each.isView()));
     Parallel.each(
         views.get(false),
         each -> {
-          Filling filling = fillings.get(each.namespace());
+          Filling filling = fillings.get(each.name());
           done.accept(new Restored(each, filling.documents.get(), filling.isNew ? index(each) : 0));
         });
-    for (Dumped view : views.get(true)) {
+    for (Shape view : views.get(true)) {
       Destination.refusal(() -> to.create(view))
           .ifPresentOrElse(
-              why -> shortfall.pending(label(view.namespace()), "is not restored: " + why),
+              why -> shortfall.pending(label(view.name()), "is not restored: " + why),
               () -> done.accept(new Restored(view, 0, 0)));
     }
   }
 
   /** Builds them in one pass or, if that fails, each that can be built. Returns their number. */
-  private int index(Dumped dumped) {
+  private int index(Shape dumped) {
     List<Doc> indexes =
         dumped.indexes().stream()
-            .filter(each -> !survey.isRefused(dumped.namespace(), each.get("name").string()))
+            .filter(each -> !survey.isRefused(dumped.name(), each.get("name").string()))
             .toList();
     int built = indexes.size();
     if (built > 0 && Destination.refusal(() -> to.index(dumped, indexes)).isPresent()) {
@@ -206,7 +207,7 @@ public final class Loading implements AutoCloseable {
         if (why.isPresent()) {
           built--;
           shortfall.lost(
-              to.nameOf(dumped.namespace()), "the index " + each.get("name").string(), why.get());
+              to.nameOf(dumped.name()), "the index " + each.get("name").string(), why.get());
         }
       }
     }
@@ -215,21 +216,21 @@ public final class Loading implements AutoCloseable {
 
   /** How far the documents of one collection have come. */
   private final class Filling implements Inserts.Outcome {
-    private final Dumped dumped;
+    private final Shape dumped;
     private final Namespace name;
     private final boolean isNew;
     private final AtomicLong documents = new AtomicLong();
 
-    Filling(Dumped dumped, boolean isNew) {
+    Filling(Shape dumped, boolean isNew) {
       this.dumped = dumped;
-      this.name = to.nameOf(dumped.namespace());
+      this.name = to.nameOf(dumped.name());
       this.isNew = isNew;
     }
 
     Dump.Sink sink() {
       return !isNew
           ? new Replay(to.set()).upserting(name, this)
-          : inserts.into(dumped.isTimeSeries() ? name.buckets() : name, this);
+          : inserts.into(dumped.isSeries() ? name.buckets() : name, this);
     }
 
     @Override

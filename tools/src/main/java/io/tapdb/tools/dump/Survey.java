@@ -11,6 +11,7 @@ import io.tapdb.replica.auth.account.User;
 import io.tapdb.tools.definitions.Refusals;
 import io.tapdb.tools.definitions.Rehearsal;
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -36,7 +37,7 @@ public final class Survey {
 
   private final Dump dump;
   private final Selection selection;
-  private final Set<Dumped> definitions = new LinkedHashSet<>();
+  private final Set<Shape> definitions = new LinkedHashSet<>();
   private final Map<Namespace, List<Doc>> accounts = new ConcurrentHashMap<>();
   private final AtomicLong bytes = new AtomicLong();
 
@@ -132,10 +133,10 @@ public final class Survey {
    * @return a line for each thing that cannot be restored
    */
   public List<String> rehearse(Rehearsal.Stage stage, UnaryOperator<Namespace> names) {
-    for (Dumped each : definitions) {
+    for (Shape each : definitions) {
       refused
-          .computeIfAbsent(each.namespace(), any -> new LinkedHashSet<>())
-          .addAll(Refusals.of(stage, each.as(names.apply(each.namespace())), each.indexes()));
+          .computeIfAbsent(each.name(), any -> new LinkedHashSet<>())
+          .addAll(Refusals.of(stage, each.copyAs(names.apply(each.name()))));
     }
     List<String> lines = new ArrayList<>();
     refused.forEach((name, all) -> all.forEach(each -> lines.add("\"" + name + "\": " + each)));
@@ -179,7 +180,7 @@ public final class Survey {
   }
 
   /** The collections and views; one that the oplog changes is there in each of its forms. */
-  public List<Dumped> definitions() {
+  public List<Shape> definitions() {
     return List.copyOf(definitions);
   }
 

@@ -3,7 +3,6 @@ package io.tapdb.tools.migrate;
 
 import io.tapdb.tools.definitions.Selection;
 import io.tapdb.tools.migrate.catalog.Scope;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.move.Mover;
@@ -161,11 +160,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         route(move.filter(any -> options.names.isEmpty()).map(Move::scope).orElse(options.scope()));
     Optional<Ledger> open =
         move.filter(known -> !known.isSwitched()).map(known -> new Ledger(target, known.id()));
-    options
-        .scope()
-        .selection()
-        .requireAllIn(
-            persist(route.atOrigin()::all).stream().map(Shape::listed).toList(), "the origin");
+    options.scope().selection().requireAllIn(persist(route.atOrigin()::all), "the origin");
     Supplier<List<Difference>> definitions =
         () -> {
           List<Difference> found = Difference.ofDefinitions(route, open.isEmpty());

@@ -13,10 +13,10 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.tools.backup.Sizes;
 import io.tapdb.tools.backup.ToolNode;
 import io.tapdb.tools.definitions.Refusals;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Adaptation;
 import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.catalog.Scope;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
@@ -63,10 +63,7 @@ final class Survey {
     this.route = route;
     target = route.target() == null ? new Server(true, false, 8, 0, 0) : route.target().server();
     shapes = route.atOrigin().all();
-    route
-        .scope()
-        .selection()
-        .requireAllIn(shapes.stream().map(Shape::listed).toList(), "the origin");
+    route.scope().selection().requireAllIn(shapes, "the origin");
     lookAtOrigin();
     shapes.forEach(this::lookAt);
     if (route.target() != null && move.isEmpty()) {
@@ -211,8 +208,7 @@ final class Survey {
     try (ToolNode stage = ToolNode.scratch()) {
       for (Shape shape : shapes) {
         Shape adapted = new Adaptation(target, true).of(shape);
-        Refusals.of(stage, adapted.listed(), adapted.indexes())
-            .forEach(refusal -> obstacle(shape.name(), refusal + LEAVE_OUT));
+        Refusals.of(stage, adapted).forEach(refusal -> obstacle(shape.name(), refusal + LEAVE_OUT));
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

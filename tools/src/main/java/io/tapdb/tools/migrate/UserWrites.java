@@ -5,7 +5,7 @@ import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
 import io.tapdb.document.Namespace;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.feed.Feed;

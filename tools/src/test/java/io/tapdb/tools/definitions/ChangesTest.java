@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangesTest {
-  private static Definition definition(String fields) {
-    return Definition.parse(Json.parse("{ns: 'd.c', " + fields + "}"));
+  private static CollectionFile definition(String fields) {
+    return CollectionFile.parse(Json.parse("{ns: 'd.c', " + fields + "}"));
   }
 
   private static String shown(List<Change> changes) {

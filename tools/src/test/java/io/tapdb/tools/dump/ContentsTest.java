@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
-import io.tapdb.tools.definitions.Listed;
+import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,16 +40,16 @@ class ContentsTest {
       """)
   void commandsChangeTheSetOrTheIndexesToBuild(
       String body, Contents.Effect effect, String indexes) {
-    Listed listed =
-        new Listed(
+    Shape listed =
+        new Shape(
             new Namespace("d", "c"), Json.parse("{timeseries: {timeField: 't', metaField: 'm'}}"));
     Contents contents =
         new Contents(
-            List.of(new Dumped(listed, List.of(Json.parse("{name: 'a'}")))),
+            List.of(listed.withIndexes(List.of(Json.parse("{name: 'a'}")))),
             name -> !name.collection().equals("other"));
 
     assertThat(contents.follow(Change.of(command(0, body)))).isEqualTo(effect);
-    assertThat(contents.get(listed.namespace()).indexes())
+    assertThat(contents.get(listed.name()).indexes())
         .hasToString(Json.parse("{i: [" + indexes + "]}").get("i").doc().documents().toString());
   }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.catalog;
 
+import static io.tapdb.tools.definitions.Shape.EXPIRY;
 import static io.tapdb.tools.migrate.side.Bsons.fields;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Server;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ import java.util.Map;
  *     refuses what the origin has taken
  */
 public record Adaptation(Server target, boolean hasEnded) {
-  static final String EXPIRY = "expireAfterSeconds";
+
   private static final int FIFTY_YEARS = 50 * 365 * 86_400;
 
   private static final List<String> LINKS = List.of("mirror", "sources", "writable");

@@ -13,6 +13,7 @@ import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Server;
 import java.util.ArrayList;
@@ -183,7 +184,7 @@ public final class Gap {
             "sparse",
             flag(index, "sparse"),
             "expires",
-            index.has(Adaptation.EXPIRY) ? true : null,
+            index.has(Shape.EXPIRY) ? true : null,
             "partialFilterExpression",
             index.get("partialFilterExpression"),
             "wildcardProjection",
@@ -214,8 +215,8 @@ public final class Gap {
         isSet(index, "hidden"),
         "prepareUnique",
         isSet(index, "prepareUnique"),
-        Adaptation.EXPIRY,
-        (int) Math.min(Integer.MAX_VALUE, number(index, Adaptation.EXPIRY)));
+        Shape.EXPIRY,
+        (int) Math.min(Integer.MAX_VALUE, number(index, Shape.EXPIRY)));
   }
 
   private boolean differ(String what, Value has, Value needs) {

@@ -10,6 +10,7 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import java.util.ArrayList;
@@ -103,8 +104,7 @@ public record Listing(Side side, Scope scope) {
               shape.name().database(),
               doc("listIndexes", shape.name().collection(), "includeBuildUUIDs", true));
       indexes.removeIf(index -> index.has("buildUUID"));
-      return new Shape(
-          shape.name(), shape.uuid(), shape.options(), shape.listed().secondary(indexes));
+      return shape.withIndexes(indexes);
     } catch (Failure failure) {
       throw failure.is(ErrorCode.NAMESPACE_NOT_FOUND, ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW)
           ? moved(shape)

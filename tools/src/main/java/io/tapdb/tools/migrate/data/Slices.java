@@ -8,7 +8,7 @@ import static io.tapdb.tools.migrate.side.Bsons.part;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Key;

@@ -4,8 +4,8 @@ package io.tapdb.tools.migrate.feed;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Scope;
-import io.tapdb.tools.migrate.catalog.Shape;
 import java.util.List;
 
 /**

@@ -5,7 +5,7 @@ import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Cursor;
 import io.tapdb.tools.migrate.side.Server;
 import io.tapdb.tools.migrate.side.Side;

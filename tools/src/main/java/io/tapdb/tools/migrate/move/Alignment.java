@@ -9,10 +9,10 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Gap;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.data.Range;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.side.Failure;
@@ -223,9 +223,7 @@ final class Alignment {
     List<Range> rest = shape.isView() ? List.of() : null;
     lease.save(List.of(new Copy(shape.key(), name.toString(), rest, listedAt, 0, 0, 0)));
     if (!isPermanent(name)) {
-      route
-          .target()
-          .write(name.database(), route.adapted(shape, false).listed().create(name.collection()));
+      route.target().write(name.database(), route.adapted(shape, false).create());
     }
     Shape present = listed(name);
     Gap gap = route.gap(present, shape, false);
@@ -255,11 +253,7 @@ final class Alignment {
   private void prepareIndexes(Carried empty, boolean keeps) {
     if (route.target().server().isTapdb() && empty.size > 0 && !empty.missingIndexes.isEmpty()) {
       Namespace name = empty.present.name();
-      route
-          .target()
-          .write(
-              name.database(),
-              empty.present.listed().createIndexes(name.collection(), empty.missingIndexes));
+      route.target().write(name.database(), empty.present.createIndexes(empty.missingIndexes));
       dropIndexes(
           name,
           empty.missingIndexes.stream().filter(index -> !keeps || isSet(index, "unique")).toList());

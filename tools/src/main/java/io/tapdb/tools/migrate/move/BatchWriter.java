@@ -7,7 +7,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.data.Measurements;
 import io.tapdb.tools.migrate.data.NetChanges;
 import io.tapdb.tools.migrate.data.Pair;

@@ -2,7 +2,7 @@
 package io.tapdb.tools.migrate.move;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.data.Range;
 import io.tapdb.tools.migrate.state.Copy;

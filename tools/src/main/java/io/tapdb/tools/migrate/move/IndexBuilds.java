@@ -3,8 +3,8 @@ package io.tapdb.tools.migrate.move;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Gap;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
@@ -56,12 +56,7 @@ final class IndexBuilds implements AutoCloseable {
         alignment.relist(each);
       }
       if (!isRunning(each) && !each.missingIndexes.isEmpty() && each.isSettled(position)) {
-        Shape wanted =
-            new Shape(
-                each.present.name(),
-                each.present.uuid(),
-                each.present.options(),
-                each.missingIndexes);
+        Shape wanted = each.present.withIndexes(each.missingIndexes);
         running.put(key, threads.submit(() -> build(wanted)));
       }
     }
@@ -72,7 +67,7 @@ final class IndexBuilds implements AutoCloseable {
   private Failure build(Shape wanted) {
     Namespace name = wanted.name();
     try (Session session = route.target().patientSession()) {
-      Doc command = wanted.listed().createIndexes(name.collection(), wanted.indexes());
+      Doc command = wanted.createIndexes(wanted.indexes());
       // by default MongoDB waits also for a member that is down
       session.write(
           name.database(),

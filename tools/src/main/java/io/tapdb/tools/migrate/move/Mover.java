@@ -95,7 +95,7 @@ public final class Mover implements Pace, AutoCloseable {
     insist(
         () -> {
           chosen.requireAllIn(
-              alignment.all().stream().map(each -> each.shape.listed()).toList(), "this move");
+              alignment.all().stream().map(each -> each.shape).toList(), "this move");
           alignment.all().stream()
               .filter(each -> chosen.has(each.shape.name()))
               .forEach(alignment::drop);

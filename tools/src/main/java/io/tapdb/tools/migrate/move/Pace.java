@@ -2,7 +2,7 @@
 package io.tapdb.tools.migrate.move;
 
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import java.util.List;
 import java.util.function.BiConsumer;
 

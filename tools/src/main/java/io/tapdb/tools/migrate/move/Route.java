@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.move;
 
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Adaptation;
 import io.tapdb.tools.migrate.catalog.Gap;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.catalog.Scope;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.data.Pair;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.feed.Sight;

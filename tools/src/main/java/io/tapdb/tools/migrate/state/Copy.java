@@ -8,6 +8,7 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.data.Range;
 import java.util.List;
 

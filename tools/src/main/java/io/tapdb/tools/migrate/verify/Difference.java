@@ -2,8 +2,8 @@
 package io.tapdb.tools.migrate.verify;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Logins;
-import io.tapdb.tools.migrate.catalog.Shape;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Key;
 import io.tapdb.tools.migrate.state.Move;

@@ -3,7 +3,7 @@ package io.tapdb.tools.migrate.verify;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.feed.Feed;

@@ -2,7 +2,7 @@
 package io.tapdb.tools.migrate.verify;
 
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.data.Pair;
 import io.tapdb.tools.migrate.move.Pace;

@@ -9,7 +9,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
-import io.tapdb.tools.migrate.catalog.Shape;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.feed.Change;
 import java.util.List;
 import java.util.function.Function;

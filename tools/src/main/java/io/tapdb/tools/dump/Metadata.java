@@ -5,26 +5,18 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.tools.definitions.DefinitionJson;
 import io.tapdb.tools.definitions.Endpoint;
-import io.tapdb.tools.definitions.Listed;
+import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * The definition of a collection or view in a dump.
- *
- * @param indexes those that do not come with the collection
- */
-public record Dumped(Listed listed, List<Doc> indexes) {
-
+/** Reads the names and definitions in a dump. */
+final class Metadata {
   /** Begins the names under which the dump of one database has its users and roles. */
   private static final String OF_ADMIN = "$admin.";
 
-  static Dumped of(Namespace namespace, Doc options) {
-    return new Dumped(new Listed(namespace, options), List.of());
-  }
+  private Metadata() {}
 
   /**
    * Reads the metadata of a collection.
@@ -32,7 +24,7 @@ public record Dumped(Listed listed, List<Doc> indexes) {
    * @param name holds unless the metadata have one: the name of a file may be shortened
    * @param where what the metadata are called in an error
    */
-  static Dumped parse(Namespace name, byte[] json, String where) throws IOException {
+  static Shape parse(Namespace name, byte[] json, String where) throws IOException {
     try {
       Doc metadata = DefinitionJson.parse(json);
       Value full = metadata.get("collectionName");
@@ -43,11 +35,10 @@ public record Dumped(Listed listed, List<Doc> indexes) {
         throw new IOException(
             where + " is damaged: it must have a document of options, and indexes with names");
       }
-      Listed listed =
-          new Listed(
+      return new Shape(
               full.isString() ? new Namespace(name.database(), full.string()) : name,
-              options.isDocument() ? options.doc() : Doc.EMPTY);
-      return new Dumped(listed, listed.secondary(indexes));
+              options.isDocument() ? options.doc() : Doc.EMPTY)
+          .withIndexes(indexes);
     } catch (TapdbException malformed) {
       throw new IOException(where + " is damaged: " + malformed.getMessage(), malformed);
     }
@@ -60,21 +51,8 @@ public record Dumped(Listed listed, List<Doc> indexes) {
         : new Namespace(database, collection);
   }
 
-  public Namespace namespace() {
-    return listed.namespace();
-  }
-
-  public boolean isTimeSeries() {
-    return listed.options().has("timeseries");
-  }
-
-  /** The stream that has its documents. */
-  Namespace stream() {
-    return isTimeSeries() && !namespace().isBuckets() ? namespace().buckets() : namespace();
-  }
-
-  /** What is created for it: a copy follows no origin. */
-  public Listed as(Namespace name) {
-    return new Listed(name, LinkOptions.without(listed.options()));
+  /** The stream that has the documents of a collection. */
+  static Namespace stream(Shape of) {
+    return of.isSeries() && !of.name().isBuckets() ? of.name().buckets() : of.name();
   }
 }
