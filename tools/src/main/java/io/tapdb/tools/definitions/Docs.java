@@ -101,10 +101,14 @@ final class Docs {
 
   /** Says how a field changes. */
   static String change(String name, Doc present, Doc wanted) {
-    return name + " " + text(present.get(name)) + " -> " + text(wanted.get(name));
+    return change(name, present.get(name), wanted.get(name));
   }
 
-  private static String text(Value value) {
+  static String change(String name, Value present, Value wanted) {
+    return name + " " + text(present) + " -> " + text(wanted);
+  }
+
+  static String text(Value value) {
     return value.isMissing() ? "none" : Json.write(value);
   }
 }

@@ -39,7 +39,7 @@ class ChangesTest {
           options: {validationLevel: 'strict'}    | options: {}               | false | ""
           options: {timeseries: {timeField: 't', granularity: 'seconds', bucketMaxSpanSeconds: 3600}} | options: {timeseries: {timeField: 't'}} | false | ""
           options: {timeseries: {timeField: 't'}} | options: {timeseries: {timeField: 'u'}} | true | IMPOSSIBLE
-          options: {timeseries: {timeField: 't'}} | options: {timeseries: {timeField: 't', granularity: 'minutes'}} | false | [{collMod: c, timeseries: {granularity: minutes, bucketMaxSpanSeconds: 86400}}]
+          options: {timeseries: {timeField: 't'}} | options: {timeseries: {timeField: 't', granularity: 'minutes'}} | false | [{collMod: c, timeseries: {granularity: minutes}}]
           options: {allowDelete: false}           | options: {}               | true  | IMPOSSIBLE
           options: {collation: {locale: 'fr', strength: 3}} | options: {collation: {locale: 'fr'}} | false | ""
           options: {}                             | options: {viewOn: 'x'}    | true  | IMPOSSIBLE

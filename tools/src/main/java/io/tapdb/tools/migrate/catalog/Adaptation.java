@@ -6,13 +6,16 @@ import static io.tapdb.tools.migrate.side.Bsons.fields;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Gap;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Turns a definition of the origin into the one that the target is to have.
@@ -32,6 +35,40 @@ public record Adaptation(Server target, boolean hasEnded) {
   private static final List<String> IDLE =
       List.of("flags", "autoIndexId", "temp", "recordPreImages");
 
+  /** The options of collections and indexes that are compared. The target may keep any other. */
+  private static final Set<String> COMPARED =
+      Set.of(
+          """
+          viewOn pipeline capped size max clusteredIndex timeseries timeField metaField collation \
+          validator validationLevel validationAction changeStreamPreAndPostImages \
+          expireAfterSeconds expiry discard maxDocumentBytes allowDelete allowPurge \
+          key unique sparse hidden prepareUnique partialFilterExpression wildcardProjection \
+          weights default_language language_override bits min"""
+              .split(" ", -1));
+
+  /** How a definition at the target differs from the one that it is to have. */
+  public Gap gap(Shape present, Shape origin) {
+    Shape wanted = of(origin);
+    long size = Bsons.number(origin.options(), "size");
+    long has = Bsons.number(present.options(), "size");
+    // some servers round a size up; a smaller one would delete what the origin keeps
+    if (origin.isCapped() && has >= size && has <= Math.max(4096, size + 255)) {
+      wanted = wanted.withOptions(DocEdits.with(wanted.options(), "size", Value.of(has)));
+    }
+    return new Gap(present, wanted, COMPARED::contains, this::isFixed);
+  }
+
+  private boolean isFixed(Gap.Option option) {
+    return switch (option.name()) {
+      // old and new views together could read each other in a cycle
+      case "viewOn", "pipeline" -> true;
+      case "size", "max" -> target.major() < 6;
+      // not every server gives an index an expiry that it did not have
+      case EXPIRY -> option.isOfIndex() && option.present().isMissing();
+      default -> false;
+    };
+  }
+
   /** The definition for the target. */
   public Shape of(Shape origin) {
     Map<String, Value> options = fields(origin.options());
@@ -41,7 +78,7 @@ public record Adaptation(Server target, boolean hasEnded) {
       options.remove(EXPIRY);
       GUARDS.forEach(options::remove);
     }
-    options.computeIfPresent("collation", Adaptation::withoutVersion);
+
     Doc series = part(origin.options(), "timeseries");
     if (series.has("granularity")) {
       options.put(
@@ -69,7 +106,7 @@ public record Adaptation(Server target, boolean hasEnded) {
 
   private Doc index(Doc listed) {
     Map<String, Value> index = fields(listed.without("v", "ns", "dropDups"));
-    index.computeIfPresent("collation", Adaptation::withoutVersion);
+
     if (!hasEnded) {
       // every version can change the age of a TTL index at once, but none can remove it
       index.replace(EXPIRY, Value.of(longestAge(listed)));
@@ -83,9 +120,5 @@ public record Adaptation(Server target, boolean hasEnded) {
     return target.major() >= 7
         ? Integer.MAX_VALUE
         : Math.clamp(Bsons.number(index, EXPIRY), FIFTY_YEARS, Integer.MAX_VALUE);
-  }
-
-  private static Value withoutVersion(String field, Value collation) {
-    return Value.of(collation.doc().without("version"));
   }
 }

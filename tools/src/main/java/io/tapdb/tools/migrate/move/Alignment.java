@@ -4,13 +4,12 @@ package io.tapdb.tools.migrate.move;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.isSet;
 import static io.tapdb.tools.migrate.side.Bsons.number;
-import static io.tapdb.tools.migrate.side.Bsons.text;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.definitions.Gap;
 import io.tapdb.tools.definitions.Shape;
-import io.tapdb.tools.migrate.catalog.Gap;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.data.Range;
@@ -252,20 +251,18 @@ final class Alignment {
    */
   private void prepareIndexes(Carried empty, boolean keeps) {
     if (route.target().server().isTapdb() && empty.size > 0 && !empty.missingIndexes.isEmpty()) {
-      Namespace name = empty.present.name();
-      route.target().write(name.database(), empty.present.createIndexes(empty.missingIndexes));
+      Shape present = empty.present;
+      route.target().write(present.name().database(), present.createIndexes(empty.missingIndexes));
       dropIndexes(
-          name,
+          present,
           empty.missingIndexes.stream().filter(index -> !keeps || isSet(index, "unique")).toList());
       relist(empty);
     }
   }
 
-  private void dropIndexes(Namespace of, List<Doc> indexes) {
+  private void dropIndexes(Shape of, List<Doc> indexes) {
     for (Doc index : indexes) {
-      route
-          .target()
-          .write(of.database(), doc("dropIndexes", of.collection(), "index", text(index, "name")));
+      route.target().write(of.name().database(), of.dropIndex(Shape.nameOf(index)));
     }
   }
 
@@ -300,12 +297,11 @@ final class Alignment {
    */
   boolean suspendIndexes(Carried each, boolean onlyUnique) {
     builds.await(each);
-    Namespace name = each.present.name();
     List<Doc> indexes =
-        listed(name).indexes().stream()
+        listed(each.present.name()).indexes().stream()
             .filter(index -> !onlyUnique || isSet(index, "unique"))
             .toList();
-    dropIndexes(name, indexes);
+    dropIndexes(each.present, indexes);
     each.readAt = route.origin().now();
     relist(each);
     return !indexes.isEmpty();

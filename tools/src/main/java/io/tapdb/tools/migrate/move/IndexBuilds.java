@@ -4,7 +4,6 @@ package io.tapdb.tools.migrate.move;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.definitions.Shape;
-import io.tapdb.tools.migrate.catalog.Gap;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
@@ -74,8 +73,7 @@ final class IndexBuilds implements AutoCloseable {
           Bsons.with(
               command, "commitQuorum", route.target().server().isTapdb() ? null : "majority"));
       List<Doc> missing =
-          new Gap(route.atTarget().one(name).orElse(wanted), wanted, route.target().server())
-              .missingIndexes();
+          route.gap(route.atTarget().one(name).orElse(wanted), wanted, false).missingIndexes();
       return missing.isEmpty()
           ? null
           : Failure.lasting(

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.move;
 
+import io.tapdb.tools.definitions.Gap;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Adaptation;
-import io.tapdb.tools.migrate.catalog.Gap;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.catalog.Scope;
@@ -39,7 +39,7 @@ public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer
 
   /** How a definition at the target differs from that. */
   public Gap gap(Shape present, Shape shape, boolean hasEnded) {
-    return new Gap(present, adapted(shape, hasEnded), target.server());
+    return new Adaptation(target.server(), hasEnded).gap(present, shape);
   }
 
   /** Reads the users and roles. */

@@ -9,6 +9,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Gap;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Server;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Goal: definitions are compared by their effect, and changed in the cheapest way. */
-class GapTest {
+class AdaptationTest {
   private static final Server MONGODB = new Server(false, false, 8, 0, 0);
 
   private static Shape shape(String json) {
@@ -54,7 +55,7 @@ class GapTest {
       """)
   void theStepsFollowFromTheDefinitions(
       String present, String origin, boolean hasEnded, String expected) {
-    Gap gap = new Gap(shape(present), new Adaptation(MONGODB, hasEnded).of(shape(origin)), MONGODB);
+    Gap gap = new Adaptation(MONGODB, hasEnded).gap(shape(present), shape(origin));
     List<String> steps = new ArrayList<>(gap.needsNewCopy() ? List.of("copy") : List.of());
     gap.commands().forEach(command -> steps.add(command.firstName()));
     gap.missingIndexes().forEach(index -> steps.add("build"));
