@@ -6,6 +6,7 @@ import io.tapdb.tools.backup.Terminal;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.state.Lease;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import picocli.CommandLine;
@@ -32,8 +33,14 @@ public final class MigrateCommand {
   @CommandLine.Command(
       sortOptions = false,
       description = "Says what will not carry over, and how long the copy may take.")
-  int check(@Mixin MoveOptions options) {
-    return execute("check", options, Migration::check);
+  int check(
+      @Mixin MoveOptions options,
+      @Option(
+              names = "--log",
+              paramLabel = "FILE",
+              description = "also reads the slow queries in this log of MongoDB; may be repeated")
+          List<Path> logs) {
+    return execute("check", options, migration -> migration.check(logs == null ? List.of() : logs));
   }
 
   @CommandLine.Command(

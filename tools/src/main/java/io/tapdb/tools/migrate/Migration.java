@@ -17,6 +17,7 @@ import io.tapdb.tools.migrate.state.Progress;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Onlooker;
 import io.tapdb.tools.migrate.verify.Verification;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,12 +31,12 @@ import java.util.stream.Stream;
 record Migration(Side origin, Side target, MoveOptions options, Report report) {
   private static final int VERIFY_ATTEMPTS = 6;
 
-  boolean check() {
+  boolean check(List<Path> logs) {
     Optional<Move> move =
         target == null ? Optional.empty() : own().filter(known -> !known.isSwitched());
     Route route = route(move.map(Move::scope).orElse(options.scope()));
     return persist(() -> new Survey(route, move, !options.noUsers))
-        .print(report, options.bytesPerSecond());
+        .print(report, options.bytesPerSecond(), logs);
   }
 
   boolean run(List<String> recopy, boolean restart) {

@@ -26,6 +26,7 @@ import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -200,9 +201,9 @@ final class Survey {
     }
   }
 
-  /** Tries the definitions on an empty node in this process. */
-  private void rehearse() {
-    if (!target.isTapdb() || route.origin().server().isTapdb()) {
+  /** Tries the definitions and the recorded queries on an empty node in this process. */
+  private void rehearse(Report report, List<Path> logs) {
+    if (!target.isTapdb() || (route.origin().server().isTapdb() && logs.isEmpty())) {
       return;
     }
     try (ToolNode stage = ToolNode.scratch()) {
@@ -210,6 +211,7 @@ final class Survey {
         Shape adapted = new Adaptation(target, true).of(shape);
         Refusals.of(stage, adapted).forEach(refusal -> obstacle(shape.name(), refusal + LEAVE_OUT));
       }
+      new RecordedQueries(route, new Lacks(stage), report).print(logs);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -224,8 +226,8 @@ final class Survey {
   }
 
   /** Prints all that {@code check} says, and returns whether the move can begin. */
-  boolean print(Report report, double maxRate) {
-    rehearse();
+  boolean print(Report report, double maxRate, List<Path> logs) {
+    rehearse(report, logs);
     long bytes = 0;
     long documents = 0;
     long keys = 0;
