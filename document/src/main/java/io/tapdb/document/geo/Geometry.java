@@ -93,6 +93,22 @@ public final class Geometry {
         : RECENT.parse(value.doc(), meter);
   }
 
+  /** Refuses valid GeoJSON that begins with a number, and so would be read as a pair. */
+  public static void checkUnambiguous(Value value, WorkMeter meter) {
+    if (!value.isDocument() || !Position.isPair(value) || !value.doc().has("type")) {
+      return;
+    }
+    try {
+      var unused = RECENT.parse(value.doc(), meter);
+    } catch (TapdbException onlyPair) {
+      meter.checkNow();
+      return;
+    }
+    throw GeoJson.invalid(
+        "an index with 2dsphereIndexVersion 4 takes no GeoJSON that begins with a number;"
+            + " make 'type' its first field");
+  }
+
   /** Like {@link #stored}, but null if the value is not a valid shape. */
   static Geometry storedOrNull(Value value, WorkMeter meter) {
     try {

@@ -6,14 +6,15 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.index.KeyPatterns;
+import io.tapdb.engine.index.geo.SphereKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The options of an index that have no effect and are kept only to be listed, such as {@code
- * background}. In memory they are part of its specification, and follow the name.
+ * The options of an index that have no effect on its keys and are mostly kept only to be listed,
+ * such as {@code background}. In memory they are part of its specification, and follow the name.
  *
  * <p>Releases before 0.8.0 take {@code sparse: false} for another index, and as replica clusters
  * refuse all of these options. So whatever is logged, stored or sent to such a cluster has them in
@@ -23,8 +24,9 @@ public final class IdleOptions {
   /** The field with the idle options of each specification of a document, in their order. */
   private static final String FIELD = "idleOptions";
 
-  private static final String VERSION = "v";
-  private static final Value NEWEST = Value.of(2);
+  /** The versions that earlier releases store in place of those that give the same keys. */
+  private static final Doc VERSIONS =
+      new DocWriter().put("v", 2).put(SphereKind.VERSION_FIELD, SphereKind.VERSION).build();
 
   private IdleOptions() {}
 
@@ -35,8 +37,8 @@ public final class IdleOptions {
     while (field.next()) {
       if (!isIdle(field, spec)) {
         bare.copy(field);
-      } else if (field.nameIs(VERSION)) {
-        bare.put(VERSION, NEWEST);
+      } else {
+        bare.put(field.name(), VERSIONS.get(field.name()));
       }
     }
     return bare.build();
@@ -57,7 +59,8 @@ public final class IdleOptions {
     return switch (option.name()) {
       case "background", "bucketSize", "coarsestIndexedLevel", "finestIndexedLevel" -> true;
       case "sparse" -> !KeyPatterns.isSet(option.value());
-      case VERSION -> option.value().sameBytes(Value.of(1));
+      case "v" -> option.value().sameBytes(Value.of(1));
+      case SphereKind.VERSION_FIELD -> SphereKind.putsGeoJsonFirst(spec);
       case "default_language", "language_override" ->
           spec.get("key").isDocument() && !KeyPatterns.names(spec.get("key").doc(), "text");
       default -> false;
@@ -68,13 +71,13 @@ public final class IdleOptions {
     DocWriter spec = new DocWriter(bare.length() + idle.length());
     FieldCursor field = bare.fields();
     while (field.next()) {
-      if (field.nameIs(VERSION) && idle.has(VERSION)) {
-        spec.put(VERSION, idle.get(VERSION));
+      if (VERSIONS.has(field.name()) && idle.has(field.name())) {
+        spec.put(field.name(), idle.get(field.name()));
       } else {
         spec.copy(field);
       }
       if (field.nameIs("name")) {
-        spec.copyAllBut(idle, VERSION);
+        spec.copyAllBut(idle, "v", SphereKind.VERSION_FIELD);
       }
     }
     return spec.build();

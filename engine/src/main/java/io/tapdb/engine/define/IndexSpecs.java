@@ -11,6 +11,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.IndexKinds;
 import io.tapdb.engine.index.IndexKind;
@@ -325,7 +326,9 @@ final class IndexSpecs {
   }
 
   /** Whether they agree in the other options; being hidden or prepared since does not count. */
-  private static boolean hasSameOptions(Doc index, Doc spec) {
+  private static boolean hasSameOptions(Doc present, Doc asked) {
+    Doc index = IdleOptions.bare(present);
+    Doc spec = IdleOptions.bare(asked);
     return BsonOrder.equal(index.get("expireAfterSeconds"), spec.get("expireAfterSeconds"))
         && BsonOrder.equal(index.get(EngineOptions.OWN), spec.get(EngineOptions.OWN))
         && (index.has(UniqueConversion.PREPARE) || !spec.has(UniqueConversion.PREPARE))

@@ -10,9 +10,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Goal: earlier releases find the specifications that they would have written themselves. */
 class IdleOptionsTest {
-  private static final String BARE = "v: 2, key: {a: 1}, name: 'a', unique: true";
+  private static final String BARE =
+      "v: 2, key: {a: 1}, name: 'a', unique: true, '2dsphereIndexVersion': 3";
   private static final String WHOLE =
-      "v: 1, key: {a: 1}, name: 'a', background: true, sparse: false, default_language: 'none', unique: true";
+      "v: 1, key: {a: 1}, name: 'a', background: true, sparse: false, default_language: 'none', unique: true, '2dsphereIndexVersion': 4";
   private static final String TEXT =
       "{v: 2, key: {_fts: 'text', _ftsx: 1}, name: 't', sparse: true, default_language: 'none'}";
 

@@ -366,6 +366,23 @@ class GeoQueryTest {
     failsWith(67, "text", () -> db.index("{s: 'text'}"));
   }
 
+  /** MongoDB 8.3 finds the first value at [0, 0], and the second at [50, 60]. */
+  @Test
+  void versionFourRefusesOnlyWhatItWouldFindElsewhere() {
+    String ambiguous = "{x: 50, y: 60, type: 'Point', coordinates: [0, 0]}";
+    db.index("{g: '2dsphere'}", "'2dsphereIndexVersion': 4").index("{g: '2dsphere'}");
+
+    failsWith(16755, "a write", () -> db.insert("{g: " + ambiguous + "}"));
+    db.insert(
+        "{_id: 1, g: {x: 50, y: 60, type: 'shop'}}",
+        "{_id: 2, g: " + ORIGIN + ", h: " + ambiguous + "}");
+    failsWith(16755, "a build", () -> db.index("{h: '2dsphere'}", "'2dsphereIndexVersion': 4"));
+    db.index("{h: '2dsphere'}");
+
+    assertThat(db.ids(NEAR)).containsExactly(2, 1);
+    assertThat(db.spec("g_2dsphere").get("2dsphereIndexVersion").int32()).isEqualTo(4);
+  }
+
   @Test
   void specificationsAreCompletedAndChecked() {
     db.index("{a: 1, g: '2dsphere'}").index("{p: '2d', a: -1}", "bits: 20");
@@ -382,7 +399,7 @@ class GeoQueryTest {
             {key: {q: '2d'}, bits: 33} | 72
             {key: {q: '2d'}, min: 5, max: 5} | 72
             {key: {q: '2d'}, min: '0'} | 14
-            {key: {q: '2dsphere'}, '2dsphereIndexVersion': 4} | 67
+            {key: {q: '2dsphere'}, '2dsphereIndexVersion': 5} | 67
             {key: {p: '2d', a: -1}, bits: 21} | 85
             """)) {
       failsWith(Integer.parseInt(row[1]), row[0], () -> db.engine.createIndex(row[0]));

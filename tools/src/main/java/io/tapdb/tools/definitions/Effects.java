@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Truth;
 import io.tapdb.engine.catalog.IdleOptions;
+import io.tapdb.engine.index.geo.SphereKind;
 import java.util.Set;
 
 /**
@@ -78,14 +79,16 @@ final class Effects {
   static Doc ofIndex(Doc index) {
     Doc key = Docs.part(index, "key");
     boolean isFlat = key.values().stream().anyMatch(Value.of("2d")::sameBytes);
-    Doc bare = IdleOptions.bare(index);
+
     DocWriter effects = new DocWriter();
-    for (String name : Docs.names(bare)) {
-      Value value = bare.get(name);
+    for (String name : Docs.names(IdleOptions.bare(index))) {
+      Value value = index.get(name);
       effects.put(
           name,
           switch (name) {
-            case "v", "textIndexVersion", "2dsphereIndexVersion" -> Value.MISSING;
+            case "v", "textIndexVersion" -> Value.MISSING;
+            case SphereKind.VERSION_FIELD ->
+                SphereKind.putsGeoJsonFirst(index) ? value : Value.MISSING;
             case "weights" -> key.has("_fts") ? value : Value.MISSING;
             case "bits", "min", "max" -> isFlat ? value : Value.MISSING;
             case Shape.EXPIRY ->
@@ -117,6 +120,10 @@ final class Effects {
     }
     if (name.equals("weights") && present.isDocument() && wanted.isDocument()) {
       return Docs.differences(present.doc(), wanted.doc()).isEmpty();
+    }
+    if (name.equals(SphereKind.VERSION_FIELD) && wanted.isMissing()) {
+      // the earlier versions leave open what version 4 decides
+      return true;
     }
     return Docs.same(present, wanted)
         && !(name.equals("pipeline") && Docs.retypes(present, wanted));

@@ -48,6 +48,7 @@ class ChangesTest {
           indexes: [{name: 'i'}]                  | indexes: []               | false | LEFT
           indexes: [{name: 'i'}]                  | indexes: []               | true  | [{dropIndexes: c, index: i}]
           indexes: [{name: 'i', hidden: true}]    | indexes: [{name: 'i'}]    | false | [{collMod: c, index: {name: i, hidden: false}}]
+          indexes: [{name: 'i', '2dsphereIndexVersion': 3}] | indexes: [{name: 'i', '2dsphereIndexVersion': 4}] | false | IMPOSSIBLE
           indexes: [{name: 'i', unique: true}]    | indexes: [{name: 'i'}]    | false | IMPOSSIBLE
           indexes: [{name: 'i', background: true, hidden: true}] | indexes: [{name: 'i', sparse: false}] | true | [{collMod: c, index: {name: i, hidden: false}}]
           """)

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.geo.Geometry;
 import io.tapdb.document.geo.Grid;
 import io.tapdb.document.geo.Locations;
 import io.tapdb.engine.index.FieldValues;
@@ -36,9 +37,11 @@ public final class GeoKeys implements KeySource {
   private final List<IndexField> ordinary = new ArrayList<>();
   private final Grid grid;
   private final Collation collation;
+  private final boolean refusesAmbiguous;
 
   GeoKeys(Doc spec, Grid grid) {
     this.grid = grid;
+    this.refusesAmbiguous = SphereKind.putsGeoJsonFirst(spec);
     this.collation = KeyPatterns.collationOf(spec);
     FieldCursor field = spec.get("key").doc().fields();
     while (field.next()) {
@@ -117,6 +120,9 @@ public final class GeoKeys implements KeySource {
       for (Value shape : Locations.at(fields.get(field).path(), document, this::isLeftOut, work)) {
         work.step();
         try {
+          if (refusesAmbiguous && meter.mayRefuse()) {
+            Geometry.checkUnambiguous(shape, work);
+          }
           extended |= grid.addKeys(shape, this, work);
         } catch (TapdbException invalid) {
           throw invalid.code() == ErrorCode.BAD_VALUE ? unfit(field, document, invalid) : invalid;

@@ -16,8 +16,15 @@ import java.util.stream.IntStream;
 /** The {@code 2dsphere} index: any number of its fields hold GeoJSON or legacy pairs. */
 public final class SphereKind implements IndexKind {
   private static final String NAME = "2dsphere";
-  private static final String VERSION_FIELD = "2dsphereIndexVersion";
-  private static final int VERSION = 3;
+  public static final String VERSION_FIELD = "2dsphereIndexVersion";
+  public static final int VERSION = 3;
+
+  /**
+   * The version in which MongoDB reads GeoJSON that begins with a number as GeoJSON, and no longer
+   * as a pair. Here such an index has the keys of version 3, and refuses the values on which the
+   * two disagree.
+   */
+  private static final int GEO_JSON_FIRST = 4;
 
   @Override
   public String name() {
@@ -46,12 +53,17 @@ public final class SphereKind implements IndexKind {
     Value version = given.get(VERSION_FIELD);
     // an index of an old dump is built like a new one
     if (!version.isMissing()
-        && IntStream.rangeClosed(1, VERSION)
+        && IntStream.rangeClosed(1, GEO_JSON_FIRST)
             .noneMatch(v -> BsonOrder.equal(version, Value.of(v)))) {
       throw KeyPatterns.refused(
-          "unsupported geo index version " + version + "; leave 2dsphereIndexVersion out");
+          "unsupported geo index version " + version + "; give 2dsphereIndexVersion: 3");
     }
-    spec.put(VERSION_FIELD, VERSION);
+    spec.put(VERSION_FIELD, putsGeoJsonFirst(given) ? GEO_JSON_FIRST : VERSION);
+  }
+
+  /** Whether an index has the version that MongoDB 8.3 gives it. */
+  public static boolean putsGeoJsonFirst(Doc spec) {
+    return BsonOrder.equal(spec.get(VERSION_FIELD), Value.of(GEO_JSON_FIRST));
   }
 
   @Override

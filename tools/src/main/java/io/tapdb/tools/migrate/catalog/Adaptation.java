@@ -8,6 +8,7 @@ import static io.tapdb.tools.migrate.side.Bsons.part;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.index.geo.SphereKind;
 import io.tapdb.tools.definitions.Gap;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Bsons;
@@ -43,7 +44,7 @@ public record Adaptation(Server target, boolean hasEnded) {
           validator validationLevel validationAction changeStreamPreAndPostImages \
           expireAfterSeconds expiry discard maxDocumentBytes allowDelete allowPurge \
           key unique sparse hidden prepareUnique partialFilterExpression wildcardProjection \
-          weights default_language language_override bits min"""
+          weights default_language language_override bits min 2dsphereIndexVersion"""
               .split(" ", -1));
 
   /** How a definition at the target differs from the one that it is to have. */
@@ -107,8 +108,11 @@ public record Adaptation(Server target, boolean hasEnded) {
   private Doc index(Doc listed) {
     Map<String, Value> index = fields(listed.without("v", "ns", "dropDups"));
 
-    if (!hasEnded) {
-      // every version can change the age of a TTL index at once, but none can remove it
+    if (!target.hasSphereVersion4() && SphereKind.putsGeoJsonFirst(listed)) {
+      index.remove(SphereKind.VERSION_FIELD);
+    }
+    if (!hasEnded) { // every version can change the age of a TTL index at once, but none can remove
+                     // it
       index.replace(EXPIRY, Value.of(longestAge(listed)));
       index.remove("prepareUnique");
     }

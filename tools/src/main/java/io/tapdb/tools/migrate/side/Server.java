@@ -26,6 +26,10 @@ public record Server(boolean isTapdb, boolean isSharded, int major, int minor, i
     return major >= 7 || (major == 6 && (minor > 0 || patch >= 9));
   }
 
+  public boolean hasSphereVersion4() {
+    return isTapdb || major > 8 || (major == 8 && minor >= 3);
+  }
+
   public boolean canBlockWrites() {
     return major >= 6;
   }

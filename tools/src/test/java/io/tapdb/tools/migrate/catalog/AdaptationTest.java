@@ -47,6 +47,7 @@ class AdaptationTest {
       {index: {unique: true}} | {index: {v: 1, unique: 1, sparse: false, background: true}} | false | []
       {index: {}} | {index: {hidden: true}} | false | [collMod]
       {index: {}} | {index: {unique: true}} | false | [dropIndexes, build]
+      {index: {'2dsphereIndexVersion': 3}} | {index: {'2dsphereIndexVersion': 4}} | false | []
       {index: {}} | {} | false | [dropIndexes]
       {index: {expireAfterSeconds: 2147483647}} | {index: {expireAfterSeconds: 5}} | false | []
       {index: {expireAfterSeconds: 2147483647}} | {index: {expireAfterSeconds: 5}} | true | [collMod]
