@@ -120,7 +120,7 @@ final class Cutover {
         route.scope().selection().isAll()
             || persist(() -> new Listing(route.origin(), new Scope(Selection.ALL)).all()).stream()
                 .map(Shape::name)
-                .allMatch(route.scope()::has);
+                .allMatch(route.scope().selection()::has);
     if (isWhole && route.origin().server().canBlockWrites()) {
       report.say("Blocking writes at the origin; " + writes.howToLift());
       Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.BLOCKING, true));

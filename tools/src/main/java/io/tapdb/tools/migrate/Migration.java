@@ -2,6 +2,7 @@
 package io.tapdb.tools.migrate;
 
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.feed.Sight;
@@ -19,6 +20,7 @@ import io.tapdb.tools.migrate.verify.Onlooker;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -34,7 +36,8 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   boolean check(List<Path> logs) {
     Optional<Move> move =
         target == null ? Optional.empty() : own().filter(known -> !known.isSwitched());
-    Route route = route(move.map(Move::scope).orElse(options.scope()));
+    Route route = route(narrowed(move.map(Move::scope).orElse(options.scope())));
+    report.leftOut(route.scope());
     return persist(() -> new Survey(route, move, !options.noUsers))
         .print(report, options.bytesPerSecond(), logs);
   }
@@ -157,8 +160,10 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
                 reversible()
                     .or(this::own)
                     .or(() -> Move.choose(Ledger.moves(target), origin.identity(), List.of())));
-    Route route =
-        route(move.filter(any -> options.names.isEmpty()).map(Move::scope).orElse(options.scope()));
+    Scope whole = move.map(Move::scope).orElse(options.scope());
+    Selection chosen = (options.names.isEmpty() ? whole : options.scope()).selection();
+    Route route = route(narrowed(new Scope(chosen, whole.excluded())));
+    report.leftOut(route.scope());
     Optional<Ledger> open =
         move.filter(known -> !known.isSwitched()).map(known -> new Ledger(target, known.id()));
     options.scope().selection().requireAllIn(persist(route.atOrigin()::all), "the origin");
@@ -202,6 +207,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     if (reverse) {
       Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.REVERSE, true));
     }
+    report.leftOut(route.scope());
     cutover.announce();
     if (reverse) {
       report.say(
@@ -239,6 +245,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     reversible()
         .ifPresent(
             forward -> new WayBack(route(forward.scope()), forward, report).open(sparesBlock));
+    own().filter(known -> !known.isSwitched()).ifPresent(this::excludeMore);
     Optional<Move> move = own();
     if (options.noUsers
         && move.filter(known -> known.carriesUsers() && !known.isSwitched()).isPresent()) {
@@ -247,8 +254,28 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     return move;
   }
 
+  private void excludeMore(Move move) {
+    List<String> all = narrowed(move.scope()).excluded();
+    if (!all.equals(move.excluded())) {
+      new Ledger(target, move.id()).exclude(all);
+      report.warn(
+          "what the target already has of the newly excluded stays there, without changes, expiry or cap");
+    }
+  }
+
+  /** A scope without what {@code --exclude} names on either side. */
+  private Scope narrowed(Scope scope) {
+    return scope.excluding(
+        options.excluded,
+        () ->
+            Stream.of(origin, target)
+                .filter(Objects::nonNull)
+                .flatMap(side -> persist(new Listing(side, scope)::all).stream())
+                .toList());
+  }
+
   private Move begin() {
-    Route route = route(options.scope());
+    Route route = route(narrowed(options.scope()));
     long position = origin.now();
     int before =
         Stream.concat(own().stream(), opposite().stream())
@@ -262,7 +289,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     new Survey(route, Optional.empty(), !options.noUsers).requirePassable(report);
     Move move =
         Move.begin(
-            origin.identity(), options.chosen(), !options.noUsers, before + 1, position, Set.of());
+            origin.identity(), route.scope(), !options.noUsers, before + 1, position, Set.of());
     Ledger.create(target, move, List.of());
     return move;
   }

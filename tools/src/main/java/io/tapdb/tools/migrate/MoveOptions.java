@@ -26,6 +26,12 @@ final class MoveOptions {
       description = "only this; may be repeated (default: all, or what the move began with)")
   List<String> names = new ArrayList<>();
 
+  @Option(
+      names = "--exclude",
+      paramLabel = "DB[.COLLECTION[.$INDEX]]",
+      description = "leaves this out from now on, also on the way back; may be repeated")
+  List<String> excluded = new ArrayList<>();
+
   @Option(names = "--no-users", description = "leaves users and roles out")
   boolean noUsers;
 

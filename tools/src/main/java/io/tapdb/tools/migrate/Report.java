@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.tools.backup.Bar;
 import io.tapdb.tools.backup.Sizes;
 import io.tapdb.tools.backup.Terminal;
+import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Progress;
@@ -91,6 +92,16 @@ final class Report implements AutoCloseable {
       line += ", " + lag + " s behind" + (isRunning ? "" : "; not running");
     }
     event("progress", line, Bsons.with(now.toDoc(), "lagSeconds", lag, "running", isRunning));
+  }
+
+  /** Names what is neither moved nor compared, if anything. */
+  void leftOut(Scope scope) {
+    if (!scope.excluded().isEmpty()) {
+      event(
+          "excluded",
+          "Left out by --exclude: " + String.join(", ", scope.excluded()),
+          doc("names", scope.excluded()));
+    }
   }
 
   void comparing(long documents) {

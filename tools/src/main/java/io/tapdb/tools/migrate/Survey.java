@@ -40,7 +40,6 @@ final class Survey {
   private static final double BYTES_PER_SECOND = 40 << 20;
 
   private static final double KEYS_PER_SECOND = 50_000;
-  private static final String LEAVE_OUT = "; change it at the origin, or leave it out with --ns";
 
   private record Finding(boolean isObstacle, String namespace, String text) {
     @Override
@@ -77,6 +76,14 @@ final class Survey {
 
   private void obstacle(Object where, String text) {
     findings.add(new Finding(true, where.toString(), text));
+  }
+
+  /** Notes an obstacle in a collection or, unless that is null, in one of its indexes. */
+  private void refused(Shape shape, String index, String reason) {
+    String name = index == null ? shape.name().toString() : Scope.nameOf(shape.name(), index);
+    obstacle(
+        shape.name(),
+        reason + "; change it at the origin, or leave it out with --exclude '" + name + "'");
   }
 
   private void remark(Object where, String text) {
@@ -128,9 +135,9 @@ final class Survey {
     }
     if ((shape.isSeries() && target.major() < 5)
         || (shape.options().has("clusteredIndex") && target.major() < 6)) {
-      obstacle(shape.name(), target + " has no collections of this kind" + LEAVE_OUT);
+      refused(shape, null, target + " has no collections of this kind");
     } else if (shape.isSeries() && shape.options().has("validator")) {
-      obstacle(shape.name(), "MongoDB has no validators for time series" + LEAVE_OUT);
+      refused(shape, null, "MongoDB has no validators for time series");
     }
   }
 
@@ -148,7 +155,8 @@ final class Survey {
         obstacle(present.name(), "it belongs to a move from another origin or with other --ns");
       } else if (route.atTarget().hasData(present)) {
         obstacle(
-            present.name(), "the target has data in it; drop it there, or choose others with --ns");
+            present.name(),
+            "the target has data in it; drop it there, or leave it out with --exclude");
       } else if (names.contains(present.name())) {
         remark(present.name(), "the target's definition is replaced by that of the origin");
       }
@@ -178,7 +186,7 @@ final class Survey {
             "",
             "the "
                 + name
-                + " has privileges on what moves, but moves only with --ns "
+                + " has privileges on what moves, but moves only with the database "
                 + text(stored, "db"));
       }
       return;
@@ -195,7 +203,7 @@ final class Survey {
                         + text(role, "role")
                         + " of "
                         + text(role, "db")
-                        + ", which is not in --ns"));
+                        + ", whose users and roles do not move"));
     if (target.isTapdb() && name.startsWith("user $external.") && !name.contains("=")) {
       remark("", "the " + name + " cannot log in: TapDB has only passwords and certificates");
     }
@@ -209,7 +217,8 @@ final class Survey {
     try (ToolNode stage = ToolNode.scratch()) {
       for (Shape shape : shapes) {
         Shape adapted = new Adaptation(target, true).of(shape);
-        Refusals.of(stage, adapted).forEach(refusal -> obstacle(shape.name(), refusal + LEAVE_OUT));
+        Refusals.of(stage, adapted)
+            .forEach(refusal -> refused(shape, refusal.index(), refusal.toString()));
       }
       new RecordedQueries(route, new Lacks(stage), report).print(logs);
     } catch (IOException failed) {

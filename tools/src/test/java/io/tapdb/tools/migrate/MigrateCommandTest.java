@@ -61,7 +61,14 @@ class MigrateCommandTest {
 
   /** Stores a move of one collection that no process runs. */
   private static Ledger begin(Side from, Side to, String name) {
-    Move move = Move.begin(from.identity(), List.of(name), false, 1, from.now(), Set.of());
+    Move move =
+        Move.begin(
+            from.identity(),
+            new Scope(new Selection(List.of(name))),
+            false,
+            1,
+            from.now(),
+            Set.of());
     Ledger.create(to, move, List.of());
     return new Ledger(to, move.id());
   }

@@ -103,7 +103,7 @@ public record Listing(Side side, Scope scope) {
           side.all(
               shape.name().database(),
               doc("listIndexes", shape.name().collection(), "includeBuildUUIDs", true));
-      indexes.removeIf(index -> index.has("buildUUID"));
+      indexes.removeIf(index -> index.has("buildUUID") || !scope.hasIndex(shape.name(), index));
       return shape.withIndexes(indexes);
     } catch (Failure failure) {
       throw failure.is(ErrorCode.NAMESPACE_NOT_FOUND, ErrorCode.COMMAND_NOT_SUPPORTED_ON_VIEW)

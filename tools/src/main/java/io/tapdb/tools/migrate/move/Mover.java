@@ -7,6 +7,7 @@ import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Feed;
+import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Move;
@@ -75,6 +76,10 @@ public final class Mover implements Pace, AutoCloseable {
   private void load() {
     closeFeed();
     Move move = lease.fence();
+    if (!move.excluded().equals(route.scope().excluded())) {
+      throw Failure.lasting(
+          "another tapdb migrate has added an --exclude to this move; run this again");
+    }
     carriesUsers = move.carriesUsers();
     logins = move.logins();
     changes = Math.max(changes, lease.ledger().progress().changes());

@@ -64,6 +64,11 @@ public record Ledger(Side target, String id) {
     return move();
   }
 
+  /** Stores all that the move leaves out from now on. */
+  public void exclude(List<String> names) {
+    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("exclude", names))));
+  }
+
   /** What a finish notes for the processes after it. */
   public enum Mark {
     /** It may have blocked the writes of the origin. */

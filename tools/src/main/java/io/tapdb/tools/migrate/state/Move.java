@@ -26,6 +26,7 @@ import java.util.TreeSet;
  * A move as it is stored.
  *
  * @param names those of {@code --ns}
+ * @param excluded those of {@code --exclude}
  * @param generation one more than that of the move before it between these two, in either direction
  * @param position every change of the origin up to this timestamp is applied
  * @param logins the users and roles that it has brought
@@ -36,6 +37,7 @@ public record Move(
     String id,
     Identity origin,
     List<String> names,
+    List<String> excluded,
     boolean carriesUsers,
     int generation,
     long position,
@@ -47,16 +49,18 @@ public record Move(
   /** A new one. Two tools that begin the same move at once give it the same id. */
   public static Move begin(
       Identity origin,
-      List<String> names,
+      Scope scope,
       boolean carriesUsers,
       int generation,
       long position,
       Set<String> logins) {
+    List<String> names = scope.selection().names();
     String id =
         HexFormat.of().toHexDigits(Bsons.checksum(doc("origin", origin.toDoc(), "ns", names)))
             + "-"
             + generation;
-    return new Move(id, origin, names, carriesUsers, generation, position, logins, 0, 0);
+    return new Move(
+        id, origin, names, scope.excluded(), carriesUsers, generation, position, logins, 0, 0);
   }
 
   static Move of(Doc stored) {
@@ -68,6 +72,7 @@ public record Move(
         text(stored, "_id"),
         Identity.of(part(stored, "origin")),
         elements(stored, "ns", Value::string),
+        elements(stored, "exclude", Value::string),
         isSet(stored, "users"),
         (int) number(stored, "generation"),
         number(stored, "position"),
@@ -86,6 +91,8 @@ public record Move(
         origin.toDoc(),
         "ns",
         names,
+        "exclude",
+        excluded,
         "users",
         carriesUsers,
         "generation",
@@ -98,7 +105,7 @@ public record Move(
 
   /** The move back after this finished one, from its target. */
   public Move reversed(Identity target) {
-    return begin(target, names, carriesUsers, generation + 1, switched, logins);
+    return begin(target, scope(), carriesUsers, generation + 1, switched, logins);
   }
 
   public boolean isSwitched() {
@@ -106,7 +113,7 @@ public record Move(
   }
 
   public Scope scope() {
-    return new Scope(new Selection(names));
+    return new Scope(new Selection(names), excluded);
   }
 
   /**
