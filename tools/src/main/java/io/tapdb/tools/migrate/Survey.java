@@ -121,7 +121,7 @@ final class Survey {
   }
 
   private void lookAt(Shape shape) {
-    List<String> leftOut = new Adaptation(target, true).leftOut(shape);
+    List<String> leftOut = new Adaptation(route.origin().server(), target, true).leftOut(shape);
     if (!leftOut.isEmpty()) {
       remark(shape.name(), "its documents move, but not its options " + String.join(", ", leftOut));
     }
@@ -138,7 +138,20 @@ final class Survey {
       refused(shape, null, target + " has no collections of this kind");
     } else if (shape.isSeries() && shape.options().has("validator")) {
       refused(shape, null, "MongoDB has no validators for time series");
+    } else if (shape.isCapped() && target.major() < 6 && isOverCap(shape)) {
+      refused(
+          shape,
+          null,
+          "it is above its cap until its next insert, and " + target + " would delete the excess");
     }
+  }
+
+  private boolean isOverCap(Shape capped) {
+    Doc statistics = route.atOrigin().statistics(capped);
+    long max = number(capped.options(), "max");
+    long count = number(statistics, "count");
+    return (max > 0 && count > max)
+        || (count > 1 && number(statistics, "size") > number(capped.options(), "size"));
   }
 
   private void lookAtTarget() {
@@ -216,7 +229,7 @@ final class Survey {
     }
     try (ToolNode stage = ToolNode.scratch()) {
       for (Shape shape : shapes) {
-        Shape adapted = new Adaptation(target, true).of(shape);
+        Shape adapted = new Adaptation(route.origin().server(), target, true).of(shape);
         Refusals.of(stage, adapted)
             .forEach(refusal -> refused(shape, refusal.index(), refusal.toString()));
       }

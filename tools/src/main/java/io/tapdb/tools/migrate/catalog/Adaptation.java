@@ -6,7 +6,6 @@ import static io.tapdb.tools.migrate.side.Bsons.fields;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.index.geo.SphereKind;
 import io.tapdb.tools.definitions.Gap;
@@ -21,10 +20,11 @@ import java.util.Set;
 /**
  * Turns a definition of the origin into the one that the target is to have.
  *
- * @param hasEnded whether the move is finished; until then the target neither deletes by age nor
- *     refuses what the origin has taken
+ * @param source the server of the origin
+ * @param hasEnded whether the move is finished; until then the target deletes nothing by itself,
+ *     and does not refuse what the origin has taken
  */
-public record Adaptation(Server target, boolean hasEnded) {
+public record Adaptation(Server source, Server target, boolean hasEnded) {
 
   private static final int FIFTY_YEARS = 50 * 365 * 86_400;
 
@@ -49,14 +49,8 @@ public record Adaptation(Server target, boolean hasEnded) {
 
   /** How a definition at the target differs from the one that it is to have. */
   public Gap gap(Shape present, Shape origin) {
-    Shape wanted = of(origin);
-    long size = Bsons.number(origin.options(), "size");
-    long has = Bsons.number(present.options(), "size");
-    // some servers round a size up; a smaller one would delete what the origin keeps
-    if (origin.isCapped() && has >= size && has <= Math.max(4096, size + 255)) {
-      wanted = wanted.withOptions(DocEdits.with(wanted.options(), "size", Value.of(has)));
-    }
-    return new Gap(present, wanted, COMPARED::contains, this::isFixed);
+    return new Gap(
+        present, of(Caps.withSizeOf(present, origin, target)), COMPARED::contains, this::isFixed);
   }
 
   private boolean isFixed(Gap.Option option) {
@@ -72,7 +66,12 @@ public record Adaptation(Server target, boolean hasEnded) {
 
   /** The definition for the target. */
   public Shape of(Shape origin) {
-    Map<String, Value> options = fields(origin.options());
+    // before 6.0, an origin stays within its caps and may not show its deletes, and a target cannot
+    // change them
+    boolean raisesCaps =
+        origin.isCapped() && !hasEnded && source.major() >= 6 && target.major() >= 6;
+    Map<String, Value> options =
+        fields(raisesCaps ? Caps.raised(origin.options()) : origin.options());
     IDLE.forEach(options::remove);
     leftOut(origin).forEach(options::remove);
     if (!hasEnded) {
@@ -112,7 +111,7 @@ public record Adaptation(Server target, boolean hasEnded) {
       index.remove(SphereKind.VERSION_FIELD);
     }
     if (!hasEnded) { // every version can change the age of a TTL index at once, but none can remove
-                     // it
+      // it
       index.replace(EXPIRY, Value.of(longestAge(listed)));
       index.remove("prepareUnique");
     }

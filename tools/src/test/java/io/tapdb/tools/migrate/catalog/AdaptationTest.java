@@ -39,8 +39,12 @@ class AdaptationTest {
           """
       {validationLevel: 'strict'} | {flags: 1, storage: 'memory', mirror: 'x'} | false | []
       {collation: {locale: 'de', version: '1'}} | {collation: {locale: 'de'}} | false | []
-      {capped: true, size: 100096} | {capped: true, size: 100000} | false | []
-      {capped: true, size: 100000} | {capped: true, size: 100096} | false | [collMod]
+      {capped: true, size: 100096} | {capped: true, size: 100000} | true | []
+      {capped: true, size: 100000, max: 2147483647} | {capped: true, size: 100096} | true | []
+      {capped: true, size: 100000} | {capped: true, size: 100001} | true | [collMod]
+      {capped: true, size: 4096} | {capped: true, size: 4096} | false | [collMod]
+      {capped: true, size: 1000000000100000, max: 1000000005} | {capped: true, size: 100096, max: 5} | false | []
+      {capped: true, size: 1125899906842624} | {capped: true, size: 1125899906842624} | false | []
       {} | {capped: true, size: 4096} | false | [copy]
       {viewOn: 'a'} | {viewOn: 'b'} | false | [copy]
       {validator: {a: 1}} | {} | false | [collMod]
@@ -56,7 +60,7 @@ class AdaptationTest {
       """)
   void theStepsFollowFromTheDefinitions(
       String present, String origin, boolean hasEnded, String expected) {
-    Gap gap = new Adaptation(MONGODB, hasEnded).gap(shape(present), shape(origin));
+    Gap gap = new Adaptation(MONGODB, MONGODB, hasEnded).gap(shape(present), shape(origin));
     List<String> steps = new ArrayList<>(gap.needsNewCopy() ? List.of("copy") : List.of());
     gap.commands().forEach(command -> steps.add(command.firstName()));
     gap.missingIndexes().forEach(index -> steps.add("build"));
