@@ -48,7 +48,7 @@ class KeptDefinitionsTest {
       {insert: 'lowered', documents: [{_id: 'last'}]}
       {update: 'grown', updates: [{q: {}, u: {$set: {u: '~20'}}, multi: true}]}""";
 
-  private static final String LEFT_OUT = "Left out by --exclude: scratch, shop.a.$b.c, shop.a.b";
+  private static final List<String> LEFT_OUT = List.of("scratch", "shop.a.$b.c", "shop.a.b");
 
   @TempDir private Path directory;
 
@@ -64,24 +64,23 @@ class KeptDefinitionsTest {
       List<String> definitions = definitions(old);
       Move move = new Move(old.uri(), next.uri());
 
-      assertThat(move.run("run --exclude shop.a.c", 1)).contains("shop.a.c matches nothing");
-      try (ToolProcess run =
-          move.start("run --exclude shop.a.b --exclude shop.a.$b.c --exclude scratch")) {
+      String[] options = LEFT_OUT.stream().map(name -> "--exclude=" + name).toArray(String[]::new);
+      try (ToolProcess run = move.start("run", options)) {
         Move.awaitFollowing(run);
         old.run("{insert: 'a.b', documents: [{_id: 3}]}");
-        assertThat(move.run("verify", 0)).contains(LEFT_OUT);
-        assertThat(move.run("finish", 0)).contains(LEFT_OUT, "stay blocked");
-        Move.awaitExit(run, 0);
+        assertNamesWhatIsLeftOut(move.run("verify", 0));
       }
-      assertSameDocuments(old, next);
-      assertThat(documents(next, "lowered")).hasSize(100);
-      assertThat(next.databases()).doesNotContain("scratch");
-      assertThat(definitions(next)).noneMatch(each -> each.contains("a.b") || each.contains("b.c"));
+      try (ToolProcess back = move.start("finish", "--reverse")) {
+        assertFinishes(back);
+        assertSameDocuments(old, next);
+        assertThat(documents(next, "lowered")).hasSize(100);
+        assertThat(next.databases()).doesNotContain("scratch");
+        assertThat(definitions(next))
+            .noneMatch(each -> each.contains("a.b") || each.contains("b.c"));
 
-      try (ToolProcess back = move.start("finish --reverse")) {
         play(next, ON_THE_WAY_BACK);
-        Move.awaitFollowing(back);
-        assertThat(new Move(next.uri(), old.uri()).run("finish", 0)).contains(LEFT_OUT);
+        Move.await(back, "the way back", () -> documents(old, "a").size() == 2);
+        assertFinishes(new Move(next.uri(), old.uri()).run("finish", 0));
         Move.awaitExit(back, 0);
       }
       assertSameDocuments(old, next);
@@ -90,6 +89,15 @@ class KeptDefinitionsTest {
       assertThat(old.databases()).contains("scratch");
       assertThat(definitions(old)).isEqualTo(definitions);
     }
+  }
+
+  private static void assertFinishes(ToolProcess finish) {
+    assertNamesWhatIsLeftOut(finish);
+    assertThat(Move.awaitEvent(finish, "finished").getBoolean("blocked")).isTrue();
+  }
+
+  private static void assertNamesWhatIsLeftOut(ToolProcess tool) {
+    assertThat(Move.awaitEvent(tool, "excluded").get("names")).isEqualTo(LEFT_OUT);
   }
 
   private static void play(Deployment at, String commands) {

@@ -90,6 +90,26 @@ class MigrateCommandTest {
   }
 
   @Test
+  void anExclusionMustMatchAndCanBeAddedLater() {
+    try (Side from = new Side("--from", uri(origin));
+        Side to = new Side("--to", uri(target))) {
+      from.write("part", Json.parse("{insert: 'a', documents: [{}]}"));
+      from.write("part", Json.parse("{insert: 'b', documents: [{}]}"));
+      from.write("stays", Json.parse("{create: 'c'}"));
+      Ledger ledger = begin(from, to, "part");
+      for (String wrong : List.of("part.", "part.a.b", "part.a.$_id_", "other")) {
+        assertThat(Tool.fails(1, line("finish --ns part --exclude " + wrong)))
+            .contains(wrong + " matches nothing");
+      }
+
+      assertThat(Tool.ok(line("finish --ns part --exclude part.b")))
+          .contains("Left out by --exclude: part.b");
+      assertThat(ledger.move().excluded()).containsExactly("part.b");
+      assertThat(to.first("part", doc("find", "b")).isEmpty()).isTrue();
+    }
+  }
+
+  @Test
   void aTargetWithDataIsRefused() {
     origin.client().ok("{insert: 'taken', documents: [{}]}");
     target.client().ok("{insert: 'taken', documents: [{}]}");
