@@ -7,17 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.tapdb.acceptance.machines.Launcher;
 import io.tapdb.perf.migrate.Move;
 import io.tapdb.perf.node.ToolProcess;
 import io.tapdb.perf.product.MongoDb;
 import io.tapdb.perf.product.Product;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,20 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("release")
 class MigratingPageTest {
-  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/migrating.md");
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
-
   @TempDir private static Path directory;
   @AutoClose private static Deployment old;
   @AutoClose private static Deployment tapdb;
+  private static Page page;
 
   @BeforeAll
   static void startBoth() throws IOException {
-    Launcher.write(directory.resolve("tapdb"));
     old = new Deployment(Deployment.otherProduct(), directory.resolve("old"), true);
     tapdb = new Deployment(Product.TAPDB, directory.resolve("new"), true);
     old.startSet(1);
     tapdb.startSet(1);
+    page = Page.in(directory, old.uri(), tapdb.uri());
     old.run("{insert: 'items', documents: [{_id: 1, name: 'Tap'}, {_id: 2, name: 'Pipe'}]}");
     old.run(
         "{createIndexes: 'items', indexes: [{name: 'name', key: {name: 1}, collation: {locale: 'en', strength: 2}}]}");
@@ -64,34 +58,32 @@ class MigratingPageTest {
     // the dump's oplog begins with the last write before it
     old.run("{updateUser: 'ann', customData: {desk: 7}}");
 
-    assertThat(complete(blocks("The offline way", 1).getFirst())).contains("no differences");
+    assertThat(page.complete(Page.blocks("The offline way", 1).getFirst(), 0))
+        .contains("no differences");
 
     Contents.assertEqual(old, tapdb);
   }
 
   @Test
   void theLiveWayAndTheWayBack() throws IOException, InterruptedException {
-    assertThat(complete(blocks("Should you move", 1).getFirst()))
+    assertThat(page.complete(Page.blocks("Should you move", 1).getFirst(), 0))
         .contains("Nothing stands in the way");
 
-    assertThat(move("The live way", old, tapdb))
+    assertThat(move(Page.blocks("The live way", 2), old, tapdb))
         .containsSubsequence(
             "following", "no differences", "Switch the applications to " + tapdb.set().uri());
 
-    assertThat(move("The way back", tapdb, old))
+    assertThat(move(Page.blocks("The way back", 3).subList(1, 3), tapdb, old))
         .contains("Switch the applications to " + old.set().uri());
   }
 
-  /**
-   * The first block of the section keeps running until the second ends it; returns what that says.
-   */
-  private static String move(String section, Deployment origin, Deployment target)
+  /** The first block keeps running until the second ends it; returns what that says. */
+  private static String move(List<String> blocks, Deployment origin, Deployment target)
       throws IOException, InterruptedException {
-    List<String> blocks = blocks(section, 2);
-    try (ToolProcess running = type(blocks.getFirst())) {
+    try (ToolProcess running = page.type(blocks.getFirst())) {
       Move.await(running, "the phase following", () -> running.hasSaid("following"));
       write(origin);
-      String said = complete(blocks.getLast());
+      String said = page.complete(blocks.getLast(), 0);
       Move.awaitExit(running, 0);
       assertThatThrownBy(() -> write(origin)).hasMessageContaining("371");
       Contents.assertEqual(origin, target);
@@ -103,35 +95,6 @@ class MigratingPageTest {
   private static void write(Deployment deployment) {
     try (MongoClient application = MongoClients.create(deployment.uri("ann:secret", "shop"))) {
       Script.run(application, "{insert: 'items', documents: [{name: 'Valve'}]}");
-    }
-  }
-
-  private static List<String> blocks(String heading, int count) throws IOException {
-    String section = Files.readString(PAGE).split("\n## " + heading + "\n")[1].split("\n## ")[0];
-    List<String> blocks = BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
-    assertThat(blocks).as("the blocks under " + heading).hasSize(count);
-    return blocks;
-  }
-
-  private static ToolProcess type(String block) throws IOException {
-    ProcessBuilder bash = new ProcessBuilder("bash", "-ec", block).directory(directory.toFile());
-    String tools = MongoDb.installed().map(found -> found.mongod().getParent() + ":").orElse("");
-    bash.environment()
-        .putAll(
-            Map.of(
-                "OLD",
-                old.uri(),
-                "NEW",
-                tapdb.uri(),
-                "PATH",
-                directory + ":" + tools + System.getenv("PATH")));
-    return ToolProcess.of(bash);
-  }
-
-  private static String complete(String block) throws IOException, InterruptedException {
-    try (ToolProcess terminal = type(block)) {
-      Move.awaitExit(terminal, 0);
-      return String.join("\n", terminal.lines());
     }
   }
 }

@@ -16,6 +16,7 @@ import io.tapdb.tools.migrate.move.Pace;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Consent;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
@@ -76,6 +77,7 @@ final class Cutover {
       } while (!beginPause());
       awaitSilence(mover, verification);
       requireEqual(verification, persist(this::definitions));
+      requireConsent();
       if (!owesLift.getAndSet(false) && isBlocked) {
         throw Failure.lasting("stopped before the end");
       }
@@ -180,10 +182,11 @@ final class Cutover {
         return;
       }
     }
+    if (isBlocked) {
+      UserWrites.warningOf(persist(writes::passing)).ifPresent(report::warn);
+    }
     throw Failure.lasting(
-        "the origin is still being written to"
-            + (isBlocked ? ", by a user with the role root or restore, or by a link" : "")
-            + ": stop the writers, and run tapdb migrate finish again");
+        "the origin is still being written to: stop the writers, and run tapdb migrate finish again");
   }
 
   private List<Difference> definitions() {
@@ -202,8 +205,14 @@ final class Cutover {
     }
   }
 
+  /** While the target could not be reached, somebody may have let the origin serve again. */
+  private void requireConsent() {
+    Waits.insist(report::warn, new Consent(route.origin(), ledger)::require);
+  }
+
   /** Says what to switch, also if another process has finished the move. */
   void announce() {
+    requireConsent();
     isBlocked = isBlocked || persist(writes::areBlocked);
     String pause =
         pauseMillis == 0 ? "" : " after a pause of " + Sizes.seconds(pauseMillis * 1_000_000);
@@ -226,6 +235,9 @@ final class Cutover {
       Waits.insist(report::warn, () -> logins.dropStaged(move.id()));
       logins.kept(logins.claimed(move.logins())).forEach(report::warn);
     }
+    List<String> passing = isBlocked ? persist(writes::passing) : List.of();
+    UserWrites.warningOf(passing)
+        .ifPresent(line -> report.event("passing", line, doc("writers", passing)));
   }
 
   private <T> T persist(Supplier<T> work) {

@@ -5,9 +5,13 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.tools.backup.Terminal;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
+import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Lease;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -30,6 +34,27 @@ public final class MigrateCommand {
       description = "shows this text")
   boolean help;
 
+  /** The options of the commands that need one cluster only. */
+  static final class OneSideOptions {
+    @Option(names = "--at", required = true, paramLabel = "URI", description = "the cluster")
+    String at;
+
+    @Option(
+        names = "--ns",
+        paramLabel = "DB[.COLLECTION]",
+        description = "only the move that began with these (default: all moves)")
+    List<String> names = new ArrayList<>();
+
+    @Option(names = "--json", description = "prints one JSON object a line")
+    boolean json;
+
+    @Option(
+        names = {"-h", "--help"},
+        usageHelp = true,
+        description = "shows this text")
+    boolean help;
+  }
+
   @CommandLine.Command(
       sortOptions = false,
       description = "Says what will not carry over, and how long the copy may take.")
@@ -39,8 +64,14 @@ public final class MigrateCommand {
               names = "--log",
               paramLabel = "FILE",
               description = "also reads the slow queries in this log of MongoDB; may be repeated")
-          List<Path> logs) {
-    return execute("check", options, migration -> migration.check(logs == null ? List.of() : logs));
+          List<Path> logs,
+      @Option(names = "--reverse", description = "also tries the rights of the way back")
+          boolean reverse) {
+    if (reverse && options.to == null) {
+      throw new ParameterException(spec.subcommands().get("check"), "--reverse needs --to");
+    }
+    List<Path> files = logs == null ? List.of() : logs;
+    return execute("check", options, migration -> migration.check(files, reverse));
   }
 
   @CommandLine.Command(
@@ -56,14 +87,19 @@ public final class MigrateCommand {
       @Option(
               names = "--restart",
               description = "drops all that this move has copied, and begins anew")
-          boolean restart) {
-    return execute(
-        "run", options, migration -> migration.run(recopy == null ? List.of() : recopy, restart));
+          boolean restart,
+      @Option(
+              names = "--drop-old-data",
+              description = "on the way back, allows a new copy to drop data of the old cluster")
+          boolean dropsOldData) {
+    List<String> names = recopy == null ? List.of() : recopy;
+    return execute("run", options, migration -> migration.run(names, restart, dropsOldData));
   }
 
   @CommandLine.Command(
       sortOptions = false,
-      description = "Shows the phase, the progress and the lag.")
+      description =
+          "Shows the phase, the lag and how much oplog is left; fails if the move is lost.")
   int status(@Mixin MoveOptions options) {
     return execute("status", options, Migration::status);
   }
@@ -88,6 +124,33 @@ public final class MigrateCommand {
     return execute("finish", options, migration -> migration.finish(reverse));
   }
 
+  @CommandLine.Command(
+      sortOptions = false,
+      description = "Ends a move at one cluster, without the other; an origin takes writes again.")
+  int abandon(@Mixin OneSideOptions options) {
+    return execute(options, Takeover::abandon);
+  }
+
+  @CommandLine.Command(
+      sortOptions = false,
+      description = "Lets one cluster serve when the other is lost: with writes, and with expiry.")
+  int takeover(@Mixin OneSideOptions options) {
+    return execute(options, Takeover::serve);
+  }
+
+  private int execute(OneSideOptions options, Predicate<Takeover> command) {
+    Report report = new Report(Terminal.of(spec.commandLine(), true), options.json);
+    List<String> names = List.copyOf(new TreeSet<>(options.names));
+    return exitCode(
+        report,
+        () -> {
+          try (Side side = new Side("--at", options.at)) {
+            return Waits.persist(
+                report::warn, () -> command.test(new Takeover(side, names, report)));
+          }
+        });
+  }
+
   private int execute(String name, MoveOptions options, Predicate<Migration> command) {
     CommandLine line = spec.subcommands().get(name);
     if (options.to == null && !name.equals("check")) {
@@ -97,8 +160,16 @@ public final class MigrateCommand {
       throw new ParameterException(line, "--max-rate must be more than 0");
     }
     Report report = new Report(Terminal.of(line, options.noProgress), options.json);
+    int code = exitCode(report, () -> connected(options, report, command));
+    if (code == 2 && name.equals("finish")) {
+      report.warn("if a cluster is lost, tapdb migrate takeover --at URI needs only the other");
+    }
+    return code;
+  }
+
+  private static int exitCode(Report report, BooleanSupplier command) {
     try (report) {
-      return connected(options, report, command) ? 0 : 1;
+      return command.getAsBoolean() ? 0 : 1;
     } catch (Failure failure) {
       report.warn(failure.getMessage());
       return failure.passes() || failure.is(ErrorCode.FAILED_TO_PARSE) ? 2 : 1;

@@ -11,6 +11,7 @@ import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Consent;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
@@ -33,26 +34,41 @@ import java.util.stream.Stream;
 record Migration(Side origin, Side target, MoveOptions options, Report report) {
   private static final int VERIFY_ATTEMPTS = 6;
 
-  boolean check(List<Path> logs) {
-    Optional<Move> move =
-        target == null ? Optional.empty() : own().filter(known -> !known.isSwitched());
+  boolean check(List<Path> logs, boolean reverse) {
+    Optional<Move> move = target == null ? Optional.empty() : own().filter(Move::isOpen);
     Route route = route(narrowed(move.map(Move::scope).orElse(options.scope())));
     report.leftOut(route.scope());
-    return persist(() -> new Survey(route, move, !options.noUsers))
-        .print(report, options.bytesPerSecond(), logs);
+    Survey survey = persist(() -> new Survey(route, move, !options.noUsers));
+    if (reverse) {
+      lackingBothWays(route, move).forEach(text -> survey.obstacle("", text));
+    }
+    return survey.print(report, options.bytesPerSecond(), logs);
   }
 
-  boolean run(List<String> recopy, boolean restart) {
-    if (restart && persist(this::reversible).isPresent()) {
-      throw Failure.lasting(
-          "this is the way back, and --restart would drop the data of the old cluster; leave it out");
+  private List<String> lackingBothWays(Route route, Optional<Move> move) {
+    boolean carriesUsers = !options.noUsers && move.map(Move::carriesUsers).orElse(true);
+    return Stream.of(origin, target)
+        .map(side -> persist(() -> new Rights(side).lackingBothWays(route.scope(), carriesUsers)))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  boolean run(List<String> recopy, boolean restart, boolean dropsOldData) {
+    if ((restart || !recopy.isEmpty()) && !dropsOldData && persist(this::isWayBack)) {
+      throw Lease.wouldDropOldData(restart ? "everything" : String.join(", ", recopy), target);
     }
     Predicate<Move> isMeant =
-        known -> known.ended() == 0 || (!restart && known.names().equals(options.chosen()));
+        known ->
+            known.isAbandoned()
+                ? !restart
+                : known.ended() == 0 || (!restart && known.names().equals(options.chosen()));
     Move move = persist(() -> current(true).filter(isMeant).orElseGet(this::begin));
-    requireStillValid(move);
+    if (!restart || move.isSwitched()) {
+      requireStillValid(move);
+    }
     follow(
         move,
+        dropsOldData,
         mover -> {
           if (restart) {
             mover.restart();
@@ -64,7 +80,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   }
 
   /** Works on a move until it is finished, and stands by while another process finishes it. */
-  private void follow(Move move, Consumer<Mover> first) {
+  private void follow(Move move, boolean dropsOldData, Consumer<Mover> first) {
     Route route = route(move.scope());
     Ledger ledger = new Ledger(target, move.id());
     for (Lease.Claim claim = Lease.Claim.RUN;
@@ -76,6 +92,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
             route,
             ledger,
             claim,
+            dropsOldData,
             (mover, crew) -> {
               prepare.accept(mover);
               warnOfBlock();
@@ -87,12 +104,17 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         report.say("Another tapdb migrate has taken this move over; standing by");
       }
     }
-    report.status(persist(ledger::progress), 0, false);
+    report.status(persist(ledger::progress), 0, false, Outlook.UNKNOWN);
   }
 
   /** Takes the lease for some work, unless all that is left is to complete the end. */
-  private void hold(Route route, Ledger ledger, Lease.Claim claim, BiConsumer<Mover, Crew> work) {
-    try (Lease lease = new Lease(ledger);
+  private void hold(
+      Route route,
+      Ledger ledger,
+      Lease.Claim claim,
+      boolean dropsOldData,
+      BiConsumer<Mover, Crew> work) {
+    try (Lease lease = new Lease(ledger, dropsOldData);
         Crew crew = new Crew(options.bytesPerSecond());
         Mover mover = new Mover(route, lease, crew, now -> report.progress(now, origin.latest()))) {
       Waits.insist(report::warn, () -> lease.take(claim));
@@ -109,18 +131,26 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   boolean status() {
     Optional<Move> forward = reversible();
     if (forward.isPresent()) {
-      report.status(
-          new Progress(Progress.Phase.FOLLOWING, 0, 0, 0, 0, forward.get().switched()),
-          origin.now(),
-          false);
-    } else {
-      Ledger ledger = new Ledger(target, own().orElseThrow(this::noMove).id());
-      report.status(ledger.progress(), origin.now(), ledger.isRunning());
-      if (!ledger.move().isSwitched()) {
-        warnOfBlock();
-      }
+      Progress waiting =
+          new Progress(Progress.Phase.FOLLOWING, 0, 0, 0, 0, forward.get().switched());
+      Outlook outlook = Outlook.of(route(forward.get().scope()), waiting.position());
+      return report.status(waiting, origin.now(), false, outlook);
     }
-    return true;
+    Move move = own().orElseThrow(this::noMove);
+    Ledger ledger = new Ledger(target, move.id());
+    Outlook outlook = move.ended() == 0 ? outlook(ledger, move) : Outlook.UNKNOWN;
+    boolean goesOn = report.status(ledger.progress(), origin.now(), ledger.isRunning(), outlook);
+    if (move.isOpen()) {
+      warnOfBlock();
+    }
+    return goesOn;
+  }
+
+  private Outlook outlook(Ledger ledger, Move move) {
+    return new Consent(origin, ledger)
+        .refusal()
+        .map(loss -> new Outlook(loss, null))
+        .orElseGet(() -> Outlook.of(route(move.scope()), move.position()));
   }
 
   /** A finish that was killed leaves its block. */
@@ -135,8 +165,9 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
 
   /** A move that was finished, as for a trial, says nothing once the origin has changed again. */
   private void requireStillValid(Move move) {
+    Waits.insist(report::warn, new Consent(origin, new Ledger(target, move.id()))::require);
     boolean isFollowedBack =
-        move.isSwitched() && persist(this::opposite).filter(back -> !back.isSwitched()).isPresent();
+        move.isSwitched() && persist(this::opposite).filter(Move::isOpen).isPresent();
     if (move.isSwitched()
         && !isFollowedBack
         && persist(() -> UserWrites.happenedAfter(route(move.scope()), move.position()))) {
@@ -164,8 +195,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Selection chosen = (options.names.isEmpty() ? whole : options.scope()).selection();
     Route route = route(narrowed(new Scope(chosen, whole.excluded())));
     report.leftOut(route.scope());
-    Optional<Ledger> open =
-        move.filter(known -> !known.isSwitched()).map(known -> new Ledger(target, known.id()));
+    Optional<Ledger> open = move.filter(Move::isOpen).map(known -> new Ledger(target, known.id()));
     options.scope().selection().requireAllIn(persist(route.atOrigin()::all), "the origin");
     Supplier<List<Difference>> definitions =
         () -> {
@@ -200,9 +230,10 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Route route = route(move.scope());
     Ledger ledger = new Ledger(target, move.id());
     requireStillValid(move);
+    requireRights(route, move, reverse);
     Cutover cutover = new Cutover(route, ledger, report);
     if (move.ended() == 0) {
-      hold(route, ledger, Lease.Claim.FINISH, cutover::run);
+      hold(route, ledger, Lease.Claim.FINISH, false, cutover::run);
     }
     if (reverse) {
       Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.REVERSE, true));
@@ -211,12 +242,37 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     cutover.announce();
     if (reverse) {
       report.say(
-          "The old cluster follows the new one while this runs. To go on later, use tapdb migrate run with --from and --to exchanged; to go back, tapdb migrate finish likewise");
+          "The old cluster follows the new one while this runs. To go on later, use tapdb migrate run with --from and --to exchanged; to go back, tapdb migrate finish likewise; if the new cluster is lost, tapdb migrate takeover --at the old one");
       options.names = move.names();
       Migration back = new Migration(/* origin= */ target, /* target= */ origin, options, report);
-      back.follow(persist(() -> back.current(true)).orElseThrow(back::noMove), any -> {});
+      back.follow(persist(() -> back.current(true)).orElseThrow(back::noMove), false, any -> {});
     }
     return true;
+  }
+
+  /** A right that is missed after the block would leave the applications between two clusters. */
+  private void requireRights(Route route, Move move, boolean reverse) {
+    List<String> lacking =
+        reverse ? lackingBothWays(route, Optional.of(move)) : persist(() -> lackingToEnd(route));
+    lacking.forEach(report::warn);
+    if (!lacking.isEmpty()) {
+      throw Failure.lasting("nothing was blocked or changed");
+    }
+  }
+
+  private List<String> lackingToEnd(Route route) {
+    Rights rights = new Rights(target);
+    return route.atOrigin().all().stream()
+        .filter(shape -> shape.expires() || shape.isCapped())
+        .flatMap(shape -> rights.lacking("collMod", shape.name().toString()).stream())
+        .toList();
+  }
+
+  private boolean isWayBack() {
+    return reversible().isPresent()
+        || own()
+            .filter(move -> move.isOpen() && new Ledger(target, move.id()).isWayBack(move))
+            .isPresent();
   }
 
   /** The latest move in this direction. */
@@ -227,12 +283,13 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   /** The latest move between the two, if it was finished in the other direction with --reverse. */
   private Optional<Move> reversible() {
     Optional<Move> own = own();
-    if (own.filter(move -> !move.isSwitched()).isPresent()) {
+    if (own.filter(Move::isOpen).isPresent()) {
       return Optional.empty();
     }
     return opposite()
         .filter(move -> move.generation() > own.map(Move::generation).orElse(0))
-        .filter(move -> new Ledger(origin, move.id()).has(Ledger.Mark.REVERSE));
+        .filter(move -> new Ledger(origin, move.id()).has(Ledger.Mark.REVERSE))
+        .filter(move -> new Consent(target, new Ledger(origin, move.id())).refusal().isEmpty());
   }
 
   /** The latest move in the other direction. */
@@ -245,10 +302,10 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     reversible()
         .ifPresent(
             forward -> new WayBack(route(forward.scope()), forward, report).open(sparesBlock));
-    own().filter(known -> !known.isSwitched()).ifPresent(this::excludeMore);
+    own().filter(Move::isOpen).ifPresent(this::excludeMore);
     Optional<Move> move = own();
     if (options.noUsers
-        && move.filter(known -> known.carriesUsers() && !known.isSwitched()).isPresent()) {
+        && move.filter(known -> known.carriesUsers() && known.isOpen()).isPresent()) {
       return move.map(known -> new Ledger(target, known.id()).leaveUsersOut());
     }
     return move;
@@ -291,6 +348,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         Move.begin(
             origin.identity(), route.scope(), !options.noUsers, before + 1, position, Set.of());
     Ledger.create(target, move, List.of());
+    new Ledger(target, move.id()).set(Ledger.Mark.COPIED, true);
     return move;
   }
 

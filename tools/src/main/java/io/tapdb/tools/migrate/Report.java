@@ -72,11 +72,12 @@ final class Report implements AutoCloseable {
         bar.finish();
       }
       phase = now.phase();
-      status(now, originTime, true);
+      status(now, originTime, true, Outlook.UNKNOWN);
     }
   }
 
-  synchronized void status(Progress now, long originTime, boolean isRunning) {
+  /** Prints where a move stands, and returns whether it is not lost. */
+  synchronized boolean status(Progress now, long originTime, boolean isRunning, Outlook outlook) {
     shownAt = Waits.millis();
     long lag = now.lag(originTime);
     String line =
@@ -91,7 +92,16 @@ final class Report implements AutoCloseable {
     if (now.phase() != Progress.Phase.FINISHED) {
       line += ", " + lag + " s behind" + (isRunning ? "" : "; not running");
     }
-    event("progress", line, Bsons.with(now.toDoc(), "lagSeconds", lag, "running", isRunning));
+    boolean isLost = outlook.loss() != null;
+    Long left = outlook.secondsLeft();
+    if (isLost) {
+      line = "lost: " + outlook.loss();
+    } else if (left != null) {
+      line += "; oplog left for about " + Survey.duration(left);
+    }
+    Doc fields = Bsons.with(now.toDoc(), "lagSeconds", lag, "running", isRunning, "lost", isLost);
+    event("progress", line, Bsons.with(fields, "reason", outlook.loss(), "oplogSecondsLeft", left));
+    return !isLost;
   }
 
   /** Names what is neither moved nor compared, if anything. */

@@ -74,7 +74,7 @@ final class Survey {
     }
   }
 
-  private void obstacle(Object where, String text) {
+  void obstacle(Object where, String text) {
     findings.add(new Finding(true, where.toString(), text));
   }
 
@@ -109,6 +109,9 @@ final class Survey {
           "",
           route.origin().server()
               + " cannot block writes: stop the writers yourself when finish checks for them");
+    } else {
+      UserWrites.warningOf(new UserWrites(route.origin()).passing())
+          .ifPresent(text -> remark("", text));
     }
     if (!route.sight().showsUpdates()) {
       remark(
@@ -158,7 +161,7 @@ final class Survey {
     Set<Namespace> names = shapes.stream().map(Shape::name).collect(Collectors.toSet());
     Set<String> taken =
         Ledger.moves(route.target()).stream()
-            .filter(other -> !other.isSwitched())
+            .filter(Move::isOpen)
             .flatMap(other -> new Ledger(route.target(), other.id()).copies().stream())
             .map(Copy::targetKey)
             .collect(Collectors.toSet());
@@ -303,7 +306,7 @@ final class Survey {
     return obstacles == 0;
   }
 
-  private static String duration(long seconds) {
+  static String duration(long seconds) {
     return seconds < 120
         ? seconds + " s"
         : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";

@@ -11,6 +11,9 @@ import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Side;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -83,6 +86,23 @@ record UserWrites(Side side) {
       }
     }
     return false;
+  }
+
+  /** The writers that pass a block. */
+  List<String> passing() {
+    List<String> passing = new ArrayList<>(new Rights(side).passingBlock());
+    if (side.server().isTapdb()) {
+      passing.add("links, if it has any");
+    }
+    return passing;
+  }
+
+  static Optional<String> warningOf(List<String> passing) {
+    return passing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "A block of the origin does not stop these writers, and what they write after finish does not move: "
+                + String.join(", ", passing));
   }
 
   String howToLift() {

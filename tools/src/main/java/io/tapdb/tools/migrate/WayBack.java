@@ -6,7 +6,9 @@ import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
+import io.tapdb.tools.migrate.state.Consent;
 import io.tapdb.tools.migrate.state.Copy;
+import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import java.util.List;
@@ -42,8 +44,15 @@ record WayBack(Route route, Move forward, Report report) {
 
   /** Returns false if writes are blocked. */
   private boolean store(List<Copy> copies) {
+    Move back = forward.reversed(route.origin().identity());
     try {
-      Ledger.create(route.target(), forward.reversed(route.origin().identity()), copies);
+      Ledger.create(route.target(), back, copies);
+      // only now: a takeover that this does not notice will find the move
+      if (new Consent(route.target(), new Ledger(route.origin(), forward.id()))
+          .refusal()
+          .isPresent()) {
+        Lease.revoke(new Ledger(route.target(), back.id()));
+      }
       return true;
     } catch (Failure failure) {
       if (failure.is(ErrorCode.USER_WRITES_BLOCKED)) {

@@ -121,8 +121,8 @@ class MigrateCommandTest {
   void aProcessThatWasReplacedCommitsNothing() {
     try (Side from = new Side("--from", uri(origin));
         Side to = new Side("--to", uri(target));
-        Lease first = new Lease(begin(from, to, "test.fenced"));
-        Lease second = new Lease(first.ledger())) {
+        Lease first = new Lease(begin(from, to, "test.fenced"), false);
+        Lease second = new Lease(first.ledger(), false)) {
       first.take(Lease.Claim.RUN);
       long position = first.fence().position();
       to.write(
@@ -147,7 +147,7 @@ class MigrateCommandTest {
   private static void follow(Side from, Ledger ledger, Consumer<Mover> first) {
     Route route =
         new Route(from, ledger.target(), ledger.move().scope(), Sight.of(from), warning -> {});
-    try (Lease lease = new Lease(ledger);
+    try (Lease lease = new Lease(ledger, false);
         Crew crew = new Crew(Double.POSITIVE_INFINITY);
         Mover mover = new Mover(route, lease, crew, progress -> {})) {
       lease.take(Lease.Claim.RUN);

@@ -53,6 +53,14 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
         present, of(Caps.withSizeOf(present, origin, target)), COMPARED::contains, this::isFixed);
   }
 
+  /** The fields of each {@code collMod} that a collection at the target gets at the end. */
+  public static List<Doc> heldBack(Server source, Server target, Shape present, Shape origin) {
+    Shape sized = Caps.withSizeOf(present, origin, target);
+    Shape meanwhile = new Adaptation(source, target, false).of(sized);
+    return new Adaptation(source, target, true)
+        .gap(meanwhile, sized).commands().stream().map(each -> each.without("collMod")).toList();
+  }
+
   private boolean isFixed(Gap.Option option) {
     return switch (option.name()) {
       // old and new views together could read each other in a cycle
@@ -116,6 +124,11 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
       index.remove("prepareUnique");
     }
     return Bsons.of(index);
+  }
+
+  /** Whether a TTL index has the age that stands for none. */
+  public static boolean isSuspended(Doc index) {
+    return Bsons.number(index, EXPIRY) >= FIFTY_YEARS;
   }
 
   /** Older versions of MongoDB refuse an age that reaches back before 1970. */

@@ -210,7 +210,8 @@ public final class Feed implements AutoCloseable {
   }
 
   private Failure lost() {
-    return Failure.lasting(
+    return Failure.of(
+        ErrorCode.CHANGE_STREAM_HISTORY_LOST,
         "the oplog of "
             + origin
             + " no longer reaches back to the position of this move: enlarge it with replSetResizeOplog, and copy again with tapdb migrate run --restart");

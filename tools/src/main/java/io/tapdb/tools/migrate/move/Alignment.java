@@ -10,13 +10,16 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.definitions.Gap;
 import io.tapdb.tools.definitions.Shape;
+import io.tapdb.tools.migrate.catalog.Adaptation;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.data.Range;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
+import io.tapdb.tools.migrate.state.Consent;
 import io.tapdb.tools.migrate.state.Copy;
+import io.tapdb.tools.migrate.state.HeldBack;
 import io.tapdb.tools.migrate.state.Lease;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +45,7 @@ final class Alignment {
   private final Route route;
   private final Lease lease;
   private final IndexBuilds builds;
+  private final HeldBack heldBack;
   private final Map<String, Carried> carried = new LinkedHashMap<>();
 
   /** Reads what the move has at the target. */
@@ -49,6 +53,7 @@ final class Alignment {
     this.route = route;
     this.lease = lease;
     this.builds = builds;
+    heldBack = new HeldBack(lease.ledger());
     Map<String, Shape> present = new HashMap<>();
     for (String database : route.atTarget().databases()) {
       route
@@ -132,6 +137,9 @@ final class Alignment {
           kept.add(each);
           shapes.remove(each.key);
         } else {
+          if (each.shape != null && !each.present.isView()) {
+            lease.requireMayCopyAgain(each.present.name());
+          }
           drop(each);
         }
       }
@@ -154,6 +162,7 @@ final class Alignment {
   /** Drops it at the target. If the origin has it, the next alignment begins a new copy. */
   void drop(Carried each) {
     builds.await(each);
+    new Consent(route.origin(), lease.ledger()).require();
     drop(each.present.name());
     lease.forget(each.key);
     carried.remove(each.key);
@@ -268,6 +277,12 @@ final class Alignment {
 
   /** Changes options and drops indexes, and notes those that have to be built. */
   void modify(Carried each, boolean hasEnded) {
+    if (!hasEnded) {
+      heldBack.keep(
+          each.present.key(),
+          Adaptation.heldBack(
+              route.origin().server(), route.target().server(), each.present, each.shape));
+    }
     if (builds.isRunning(each)
         && !route.gap(each.present, each.shape, hasEnded).commands().isEmpty()) {
       builds.await(each);

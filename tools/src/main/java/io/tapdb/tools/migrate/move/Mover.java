@@ -9,7 +9,9 @@ import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Consent;
 import io.tapdb.tools.migrate.state.Lease;
+import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import io.tapdb.tools.migrate.state.Progress;
 import java.util.HashSet;
@@ -80,6 +82,7 @@ public final class Mover implements Pace, AutoCloseable {
       throw Failure.lasting(
           "another tapdb migrate has added an --exclude to this move; run this again");
     }
+    new Consent(route.origin(), lease.ledger()).require();
     carriesUsers = move.carriesUsers();
     logins = move.logins();
     changes = Math.max(changes, lease.ledger().progress().changes());
@@ -92,6 +95,7 @@ public final class Mover implements Pace, AutoCloseable {
       }
     }
     alignment.align();
+    lease.ledger().set(Ledger.Mark.HELD, true);
     writer = new BatchWriter(route, lease, alignment, move.position());
   }
 
@@ -114,6 +118,7 @@ public final class Mover implements Pace, AutoCloseable {
         route.warnings(),
         () -> {
           lease.fence();
+          lease.ledger().beginAgain(route.origin().now());
           Alignment old = new Alignment(route, lease, builds);
           old.all().forEach(old::drop);
           lease.advance(route.origin().now(), nothing -> {});
@@ -151,6 +156,7 @@ public final class Mover implements Pace, AutoCloseable {
   /** Compares what the feed does not show. That takes at most a tenth of the time. */
   private void refresh(boolean withSeries) {
     long begun = Waits.millis();
+    new Consent(route.origin(), lease.ledger()).require();
     // no change stream shows all definitions
     boolean aligns = !route.sight().readsOplog();
     for (Carried each : alignment.all()) {

@@ -61,6 +61,7 @@ public final class Session implements AutoCloseable {
 
   /** Runs a command; it fails also if a statement does, unless with a harmless code. */
   Doc run(String database, Doc command, ErrorCode... harmless) {
+    side.requireAllowed();
     RawBsonDocument raw = new RawBsonDocument(command.bytes(), command.offset(), command.length());
     Doc reply;
     try {

@@ -39,6 +39,7 @@ public final class Side implements AutoCloseable {
   private final AtomicLong latest = new AtomicLong();
   private final Server server;
   private final Identity identity;
+  private volatile String prohibition;
   private MongoClient patientClient;
 
   /**
@@ -151,6 +152,23 @@ public final class Side implements AutoCloseable {
                 "settings",
                 "replicaSetId");
     return id.isMissing() ? "" : id.objectId().toHexString();
+  }
+
+  /** Whether another cluster answers at its addresses by now, as far as the login can tell. */
+  public boolean isReplaced() {
+    return !identity.id().isEmpty() && !List.of("", identity.id()).contains(clusterId());
+  }
+
+  /** Makes all further commands fail with that message. */
+  public void forbid(String reason) {
+    prohibition = reason;
+  }
+
+  /** Fails if commands are forbidden. */
+  public void requireAllowed() {
+    if (prohibition != null) {
+      throw Failure.lasting(prohibition);
+    }
   }
 
   /** The answer to a request that one can do without; empty if the server refuses it. */

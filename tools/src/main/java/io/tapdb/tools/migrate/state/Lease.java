@@ -56,6 +56,7 @@ public final class Lease implements AutoCloseable {
 
   private final Ledger ledger;
   private final String owner = UUID.randomUUID().toString();
+  private final boolean mayDropOldData;
   private final Session session;
   private final ScheduledExecutorService heart = Waits.threads("lease", 1);
   private volatile Progress progress;
@@ -63,9 +64,10 @@ public final class Lease implements AutoCloseable {
   private volatile long confirmedAt = Waits.millis();
   private long commits;
 
-  /** One that is not held yet. */
-  public Lease(Ledger ledger) {
+  /** One that is not held yet; the flag is that of {@code --drop-old-data}. */
+  public Lease(Ledger ledger, boolean mayDropOldData) {
     this.ledger = ledger;
+    this.mayDropOldData = mayDropOldData;
     session = ledger.target().session();
   }
 
@@ -76,7 +78,7 @@ public final class Lease implements AutoCloseable {
     for (Doc held = first; !text(held, "owner").equals(owner); held = ledger.row(Ledger.LEASES)) {
       Doc same = doc("owner", held.get("owner"));
       if (isFree(held, claim, Waits.millis() - begun)) {
-        endTransaction(held);
+        endTransaction(ledger, held);
         Doc mine =
             doc(
                 "owner",
@@ -105,8 +107,23 @@ public final class Lease implements AutoCloseable {
         heart.scheduleWithFixedDelay(this::sendBeat, 0, BEAT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  /** Abandons a move, and returns when its holder writes no more. */
+  public static void revoke(Ledger ledger) {
+    Doc held = ledger.row(Ledger.LEASES);
+    boolean isHeld = ledger.silence(held) < PATIENT_MILLIS;
+    endTransaction(ledger, held);
+    Doc fence = doc("$set", doc("format", Move.ABANDONED), "$inc", doc("commits", 1));
+    ledger.target().write(Scope.STATE, ledger.update(Ledger.MOVES, Doc.EMPTY, fence));
+    Doc free = doc("$set", doc("owner", ""));
+    ledger.target().write(Scope.STATE, ledger.update(Ledger.LEASES, Doc.EMPTY, free));
+    if (isHeld) {
+      // what it writes outside of transactions ends with its next heartbeat
+      Waits.sleep(EXPIRY_MILLIS);
+    }
+  }
+
   /** The open transaction of a killed process would hold its documents for a minute. */
-  private void endTransaction(Doc held) {
+  private static void endTransaction(Ledger ledger, Doc held) {
     if (!text(held, "owner").isEmpty()) {
       Side.ifAllowed(
           () -> ledger.target().admin(doc("killSessions", List.of(held.get("session")))));
@@ -146,10 +163,21 @@ public final class Lease implements AutoCloseable {
               "writeConcern",
               doc("w", 1));
       Doc held = part(ledger.target().run(Scope.STATE, command), "value");
+      if (held.isEmpty()) {
+        heed(ledger.move());
+      }
       mustYield = held.isEmpty() || isSet(held, "wanted");
       confirmedAt = sentAt;
     } catch (Failure unreachable) {
       // the work itself meets the same failure, and reports it
+    }
+  }
+
+  /** After a takeover no thread may write to the target, wherever it is in its work. */
+  private void heed(Move move) {
+    if (move.isAbandoned()) {
+      ledger.target().forbid(Consent.abandonedAt(ledger.target()));
+      ledger.target().requireAllowed();
     }
   }
 
@@ -168,18 +196,37 @@ public final class Lease implements AutoCloseable {
     if (Waits.millis() - confirmedAt > EXPIRY_MILLIS / 2) {
       sendBeat();
     }
+    ledger.target().requireAllowed();
     if (mustYield) {
       throw new Lost();
     }
   }
 
+  /** Fails if a new copy would cost the old cluster data that the user has not given up. */
+  public void requireMayCopyAgain(Object what) {
+    if (!mayDropOldData && ledger.isWayBack(ledger.move())) {
+      throw wouldDropOldData(what, ledger.target());
+    }
+  }
+
+  /** The refusal to copy something again on the way back. */
+  public static Failure wouldDropOldData(Object what, Side old) {
+    return Failure.lasting(
+        "this is the way back, and a new copy of "
+            + what
+            + " would drop the data of the old cluster "
+            + old
+            + ", which could not take over until that copy ends; if you mean that, add --drop-old-data to tapdb migrate run");
+  }
+
   /** Shuts out every transaction that began before, also of this process, and reads the move. */
   public Move fence() {
-    if (!text(ledger.row(Ledger.LEASES), "owner").equals(owner)) {
+    boolean isHeld = text(ledger.row(Ledger.LEASES), "owner").equals(owner);
+    Doc stored = ledger.row(Ledger.MOVES);
+    heed(Move.of(stored));
+    if (!isHeld) {
       throw new Lost();
     }
-    Doc stored = ledger.row(Ledger.MOVES);
-
     commits = number(stored, "commits");
     commit(doc("commits", stored.get("commits")), doc("owner", owner), any -> {});
     return Move.of(stored);

@@ -11,6 +11,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
@@ -69,9 +70,30 @@ public record Ledger(Side target, String id) {
     target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("exclude", names))));
   }
 
-  /** What a finish notes for the processes after it. */
+  /** Lets a move go on that was abandoned at its origin before that timestamp. */
+  public void beginAgain(long time) {
+    target.write(
+        Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("begun", Value.timestamp(time)))));
+  }
+
+  /** Whether the move has begun with the data that the target had as an origin. */
+  public boolean isWayBack(Move move) {
+    // version 0.7.0 marks nothing, but the move before the way back is stored on the other side
+    return move.generation() > 1
+        && !has(Mark.COPIED)
+        && moves(target).stream()
+            .noneMatch(other -> move.replaces(other) && move.isNextAfter(other));
+  }
+
+  /** What a process notes for those after it. */
   public enum Mark {
-    /** It may have blocked the writes of the origin. */
+    /** The move has begun with an empty target. */
+    COPIED,
+    /** {@link HeldBack} has the settings of all collections. */
+    HELD,
+    /** A takeover has given the target those settings. */
+    SERVING,
+    /** A finish may have blocked the writes of the origin. */
     BLOCKING,
     /** The origin is to follow the target after the end. */
     REVERSE
@@ -88,11 +110,11 @@ public record Ledger(Side target, String id) {
   }
 
   public List<Copy> copies() {
-    return target
-        .all(Scope.STATE, doc("find", COPIES.collection(), "filter", doc("move", id)))
-        .stream()
-        .map(Copy::of)
-        .toList();
+    return rows(COPIES).stream().map(Copy::of).toList();
+  }
+
+  List<Doc> rows(Namespace of) {
+    return target.all(Scope.STATE, doc("find", of.collection(), "filter", doc("move", id)));
   }
 
   /** What the last tool has reported. */

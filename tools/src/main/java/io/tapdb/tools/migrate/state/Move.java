@@ -32,6 +32,7 @@ import java.util.TreeSet;
  * @param logins the users and roles that it has brought
  * @param switched the target's timestamp when both sides were found equal for good; 0 before
  * @param ended the target's timestamp when it had its final definitions; 0 before
+ * @param isAbandoned whether it was ended at the target without a finish
  */
 public record Move(
     String id,
@@ -43,8 +44,12 @@ public record Move(
     long position,
     Set<String> logins,
     long switched,
-    long ended) {
+    long ended,
+    boolean isAbandoned) {
   private static final int FORMAT = 1;
+
+  /** The format of an abandoned move, which makes version 0.7.0 stop too. */
+  static final int ABANDONED = 2;
 
   /** A new one. Two tools that begin the same move at once give it the same id. */
   public static Move begin(
@@ -60,11 +65,22 @@ public record Move(
             + "-"
             + generation;
     return new Move(
-        id, origin, names, scope.excluded(), carriesUsers, generation, position, logins, 0, 0);
+        id,
+        origin,
+        names,
+        scope.excluded(),
+        carriesUsers,
+        generation,
+        position,
+        logins,
+        0,
+        0,
+        false);
   }
 
   static Move of(Doc stored) {
-    if (number(stored, "format") != FORMAT) {
+    long format = number(stored, "format");
+    if (format != FORMAT && format != ABANDONED) {
       throw Failure.lasting(
           Scope.STATE + ".moves has a move of another version of tapdb: go on with that version");
     }
@@ -78,7 +94,8 @@ public record Move(
         number(stored, "position"),
         new TreeSet<>(elements(stored, "logins", Value::string)),
         number(stored, "switched"),
-        number(stored, "ended"));
+        number(stored, "ended"),
+        format == ABANDONED);
   }
 
   Doc toDoc() {
@@ -97,6 +114,8 @@ public record Move(
         carriesUsers,
         "generation",
         generation,
+        "begun",
+        Value.timestamp(position),
         "position",
         Value.timestamp(position),
         "logins",
@@ -110,6 +129,22 @@ public record Move(
 
   public boolean isSwitched() {
     return switched != 0;
+  }
+
+  /** Whether its target follows, or is meant to. */
+  public boolean isOpen() {
+    return !isSwitched() && !isAbandoned;
+  }
+
+  /** Whether it has begun after another move of the same data into the same target. */
+  public boolean replaces(Move other) {
+    return generation > other.generation
+        && origin.matches(other.origin)
+        && names.equals(other.names);
+  }
+
+  boolean isNextAfter(Move other) {
+    return generation == other.generation + 1 && names.equals(other.names);
   }
 
   public Scope scope() {
@@ -128,7 +163,7 @@ public record Move(
                 each ->
                     each.origin.matches(origin) && (names.isEmpty() || names.equals(each.names)))
             .toList();
-    List<Move> open = meant.stream().filter(each -> !each.isSwitched()).toList();
+    List<Move> open = meant.stream().filter(Move::isOpen).toList();
     List<Move> candidates = open.isEmpty() ? meant : open;
     List<List<String>> choices = candidates.stream().map(Move::names).distinct().toList();
     if (choices.size() > 1 && !choices.contains(names)) {
