@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.dump;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.TimeSeries;
+import io.tapdb.replica.command.definition.BucketIndexes;
 import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Shape;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** What the commands in an oplog do to the indexes of a collection. */
 final class IndexChanges {
-  private static final Pattern OF_MEASUREMENT =
-      Pattern.compile("^(?:control\\.(?:min|max)|data)\\.");
-
   private IndexChanges() {}
 
   /** The indexes after a command; null if the command is not known. */
@@ -31,7 +27,10 @@ final class IndexChanges {
     List<Doc> indexes = new ArrayList<>(collection.indexes());
     Consumer<Doc> add =
         logged -> {
-          Doc spec = change.stream().isBuckets() ? onMeasurements(logged, collection) : logged;
+          Doc spec =
+              change.stream().isBuckets() && collection.isSeries()
+                  ? onMeasurements(logged, collection)
+                  : logged;
           indexes.removeIf(each -> each.get("name").sameBytes(spec.get("name")));
           indexes.add(spec);
         };
@@ -65,27 +64,13 @@ final class IndexChanges {
     return result;
   }
 
-  /** The index of a time series collection that an index on its buckets stands for. */
+  /** An index that stands for none of a time series stays as it is. */
   private static Doc onMeasurements(Doc spec, Shape series) {
-    if (spec.get("originalSpec").isDocument()) {
-      return spec.get("originalSpec").doc();
-    }
-    if (!series.isSeries()) {
+    try {
+      return BucketIndexes.ofMeasurements(
+          spec, new TimeSeries(series.timeField(), series.metaField(), 0));
+    } catch (TapdbException ofBucketsOnly) {
       return spec;
     }
-    Value meta = series.options().get("timeseries").doc().get("metaField");
-    Map<String, Value> key = new LinkedHashMap<>();
-    FieldCursor field = spec.get("key").doc().fields();
-    while (field.next()) {
-      String name = field.name();
-      key.putIfAbsent(
-          name.startsWith("meta") && meta.isString()
-              ? meta.string() + name.substring("meta".length())
-              : OF_MEASUREMENT.matcher(name).replaceFirst(""),
-          field.value());
-    }
-    DocWriter translated = new DocWriter().copyAllBut(spec, "key").open("key");
-    key.forEach(translated::put);
-    return translated.close().build();
   }
 }

@@ -35,6 +35,7 @@ class ContentsTest {
       {collMod: 'c', index: {name: 'a', hidden: true}} | NONE | {name: 'a', hidden: true}
       {collMod: 'c', expireAfterSeconds: 5} | MODIFY | {name: 'a'}
       {renameCollection: 'd.other', to: 'd.c'} | LOST | {name: 'a'}
+      {createIndexes: 'system.buckets.c', name: 'a', originalSpec: {name: 'a'}, '2dsphereIndexVersion': 4} | NONE | {name: 'a', '2dsphereIndexVersion': 4}
       {emptycapped: 'c'} | LOST | {name: 'a'}
       {createIndexes: 'system.buckets.c', name: 'a', key: {'meta.x': 1, 'control.max.t': -1, 'control.min.t': -1}} | NONE | {name: 'a', key: {'m.x': 1, t: -1}}
       """)

@@ -8,21 +8,27 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.index.KeyPatterns;
+import io.tapdb.engine.index.geo.SphereKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Reads an index of MongoDB's buckets, as its oplog has it, as the index of the measurements. */
-final class BucketIndexes {
+public final class BucketIndexes {
   private static final List<String> PREFIXES = List.of("control.min.", "control.max.", "data.");
   private static final String META = "meta";
 
   private BucketIndexes() {}
 
-  static Doc ofMeasurements(Doc spec, TimeSeries series) {
+  /** Throws a {@code TapdbException} if the index is on what only buckets have. */
+  public static Doc ofMeasurements(Doc spec, TimeSeries series) {
     Value original = spec.get("originalSpec");
     if (original.isDocument()) {
-      return original.doc();
+      // the version that the server has chosen is not in what it was asked for
+      Value version = spec.get(SphereKind.VERSION_FIELD);
+      return version.isMissing()
+          ? original.doc()
+          : DocEdits.with(original.doc(), SphereKind.VERSION_FIELD, version);
     }
     if (!spec.get("key").isDocument()) {
       return spec;

@@ -74,9 +74,7 @@ public record Scope(Selection selection, List<String> excluded) {
 
   /** The collection that a name stands for: for buckets, their time series. */
   public static Namespace named(String database, String collection) {
-    return new Namespace(
-        database,
-        collection.startsWith(BUCKETS) ? collection.substring(BUCKETS.length()) : collection);
+    return new Namespace(database, collection).withoutBuckets();
   }
 
   /** The same for {@code DB.COLLECTION}. */
