@@ -25,7 +25,6 @@ import java.util.Set;
  *     and does not refuse what the origin has taken
  */
 public record Adaptation(Server source, Server target, boolean hasEnded) {
-
   private static final int FIFTY_YEARS = 50 * 365 * 86_400;
 
   private static final List<String> LINKS = List.of("mirror", "sources", "writable");
@@ -50,7 +49,10 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
   /** How a definition at the target differs from the one that it is to have. */
   public Gap gap(Shape present, Shape origin) {
     return new Gap(
-        present, of(Caps.withSizeOf(present, origin, target)), COMPARED::contains, this::isFixed);
+        present,
+        of(Caps.withSizeOf(present, origin, target)),
+        COMPARED::contains,
+        option -> isFixed(option, origin));
   }
 
   /** The fields of each {@code collMod} that a collection at the target gets at the end. */
@@ -61,21 +63,20 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
         .gap(meanwhile, sized).commands().stream().map(each -> each.without("collMod")).toList();
   }
 
-  private boolean isFixed(Gap.Option option) {
+  private boolean isFixed(Gap.Option option, Shape of) {
     return switch (option.name()) {
       // old and new views together could read each other in a cycle
       case "viewOn", "pipeline" -> true;
       case "size", "max" -> target.major() < 6;
       // not every server gives an index an expiry that it did not have
-      case EXPIRY -> option.isOfIndex() && option.present().isMissing();
+      case EXPIRY -> option.isOfIndex() && (option.present().isMissing() || !changesAges(of));
       default -> false;
     };
   }
 
   /** The definition for the target. */
   public Shape of(Shape origin) {
-    // before 6.0, an origin stays within its caps and may not show its deletes, and a target cannot
-    // change them
+    // before 6.0, MongoDB cannot change its caps, and never exceeds them
     boolean raisesCaps =
         origin.isCapped() && !hasEnded && source.major() >= 6 && target.major() >= 6;
     Map<String, Value> options =
@@ -96,7 +97,7 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
         origin.name(),
         origin.uuid(),
         Bsons.of(options),
-        origin.indexes().stream().map(this::index).toList());
+        origin.indexes().stream().map(index -> index(index, origin)).toList());
   }
 
   /** The options of TapDB's own that do not carry over. */
@@ -112,16 +113,17 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
     return names.stream().filter(origin.options()::has).toList();
   }
 
-  private Doc index(Doc listed) {
+  private Doc index(Doc listed, Shape of) {
     Map<String, Value> index = fields(listed.without("v", "ns", "dropDups"));
-
     if (!target.hasSphereVersion4() && SphereKind.putsGeoJsonFirst(listed)) {
       index.remove(SphereKind.VERSION_FIELD);
     }
-    if (!hasEnded) { // every version can change the age of a TTL index at once, but none can remove
-      // it
-      index.replace(EXPIRY, Value.of(longestAge(listed)));
+    if (!hasEnded) {
       index.remove("prepareUnique");
+    }
+    if (!hasEnded && changesAges(of)) {
+      // the age of a TTL index changes at once, but no version can remove it
+      index.replace(EXPIRY, Value.of(longestAge(listed)));
     }
     return Bsons.of(index);
   }
@@ -129,6 +131,11 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
   /** Whether a TTL index has the age that stands for none. */
   public static boolean isSuspended(Doc index) {
     return Bsons.number(index, EXPIRY) >= FIFTY_YEARS;
+  }
+
+  /** MongoDB cannot change the age in an index of a time series, so that one expires throughout. */
+  private boolean changesAges(Shape of) {
+    return target.isTapdb() || !of.isSeries();
   }
 
   /** Older versions of MongoDB refuse an age that reaches back before 1970. */

@@ -55,6 +55,8 @@ class AdaptationTest {
       {index: {}} | {} | false | [dropIndexes]
       {index: {expireAfterSeconds: 2147483647}} | {index: {expireAfterSeconds: 5}} | false | []
       {index: {expireAfterSeconds: 2147483647}} | {index: {expireAfterSeconds: 5}} | true | [collMod]
+      {timeseries: {}, index: {expireAfterSeconds: 5}} | {timeseries: {}, index: {expireAfterSeconds: 5}} | false | []
+      {timeseries: {}, index: {expireAfterSeconds: 5}} | {timeseries: {}, index: {expireAfterSeconds: 6}} | false | [dropIndexes, build]
       {clusteredIndex: {}} | {clusteredIndex: {}, expireAfterSeconds: 5} | false | []
       {clusteredIndex: {}} | {clusteredIndex: {}, expireAfterSeconds: 5} | true | [collMod]
       """)
