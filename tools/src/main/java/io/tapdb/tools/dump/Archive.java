@@ -124,16 +124,19 @@ final class Archive implements Dump {
     isRead = true;
     Set<Namespace> due = new HashSet<>();
     Map<Namespace, Begun> begun = new HashMap<>();
+    // since MongoDB 8.3, the buckets of a time series are dumped under its own name
+    Map<Namespace, Namespace> streams = new HashMap<>();
     for (Shape each : definitions) {
       if (each.isView()) {
         begun.put(each.name(), new Begun(null));
       } else {
         due.add(Metadata.stream(each));
+        streams.put(each.name(), Metadata.stream(each));
       }
     }
     while (!in.isAtEnd()) {
       Doc header = in.document(in.int32());
-      Namespace stream = namespace(header);
+      Namespace stream = streams.getOrDefault(namespace(header), namespace(header));
       if (!(due.contains(stream) || begun.containsKey(stream))
           || (stream.equals(OPLOG) && due.size() > 1)) {
         throw in.damaged("documents of " + stream + " are out of place");

@@ -108,7 +108,10 @@ final class DumpDirectory implements Dump {
     for (Map.Entry<String, Path> file : files(directory, METADATA).entrySet()) {
       Shape dumped = definition(database, file.getKey(), file.getValue());
       definitions.add(dumped);
-      String stem = dumped.isSeries() ? stemOfBuckets(dumped, documents.keySet()) : file.getKey();
+      String stem =
+          dumped.isSeries()
+              ? stemOfBuckets(dumped, file.getKey(), documents.keySet())
+              : file.getKey();
       Path stream = documents.remove(stem);
       if (!dumped.isView()) {
         streams.putIfAbsent(
@@ -145,13 +148,14 @@ final class DumpDirectory implements Dump {
     }
   }
 
-  private static String stemOfBuckets(Shape series, Set<String> stems) {
+  /** Since MongoDB 8.3, the buckets of a time series are dumped under its own name. */
+  private static String stemOfBuckets(Shape series, String own, Set<String> stems) {
     String name = Metadata.stream(series).collection();
     String ending = SHORTENED + hash(name);
     return stems.stream()
         .filter(stem -> decoded(stem).equals(name) || stem.endsWith(ending))
         .findFirst()
-        .orElse(URLEncoder.encode(name, StandardCharsets.UTF_8));
+        .orElse(stems.contains(own) ? own : URLEncoder.encode(name, StandardCharsets.UTF_8));
   }
 
   private static String hash(String name) {

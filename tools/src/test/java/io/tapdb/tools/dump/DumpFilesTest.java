@@ -81,6 +81,20 @@ class DumpFilesTest {
   }
 
   @Test
+  void bucketsAreFoundUnderEitherName() throws IOException {
+    Dumps dump =
+        new Dumps()
+            .with("d.a", "{options: {timeseries: {}}}", "{_id: 1}")
+            .with("d.b", "{options: {timeseries: {}}, rawData: true}", "{_id: 2}");
+
+    assertThat(
+            List.of(
+                read(dump.archive()),
+                read(Dump.directory(dump.directory(directory.resolve("dump"))))))
+        .containsOnly("{d.system.buckets.a=1, d.system.buckets.b=2}");
+  }
+
+  @Test
   void filesThatAreShortDoubledOrMissingAreNamed() throws IOException {
     Path file = new Dumps().with("d.a", "{}", "{_id: 1}").directory(directory).resolve("d/a.bson");
     byte[] whole = Files.readAllBytes(file);

@@ -21,8 +21,11 @@ import java.util.zip.GZIPOutputStream;
 /** Writes dumps as {@code mongodump} does. */
 final class Dumps {
   private record Part(Namespace name, String metadata, List<Doc> documents) {
+    /** A test marks with {@code rawData} what is dumped as from MongoDB 8.3. */
     Namespace stream() {
-      return metadata.contains("timeseries") ? name.buckets() : name;
+      return metadata.contains("timeseries") && !metadata.contains("rawData")
+          ? name.buckets()
+          : name;
     }
   }
 

@@ -26,7 +26,8 @@ final class Caps {
   static Doc raised(Doc options) {
     long size = number(options, "size");
     long max = number(options, "max");
-    Doc raised = size + MORE_BYTES > 1L << 50 ? options : with(options, "size", size + MORE_BYTES);
+    Doc raised =
+        size + MORE_BYTES > (1L << 50) ? options : with(options, "size", size + MORE_BYTES);
     return max <= 0 || max > MORE_DOCUMENTS ? raised : with(raised, "max", max + MORE_DOCUMENTS);
   }
 
