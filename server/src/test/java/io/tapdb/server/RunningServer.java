@@ -56,7 +56,13 @@ public final class RunningServer implements AutoCloseable {
 
   /** Starts a node, makes it a set of one, and waits until it is the primary. */
   public static RunningServer startSet(Path directory) throws IOException {
-    RunningServer server = startMember("rs0", directory);
+    return startSet(directory, Map.of());
+  }
+
+  /** Starts a set of one with these parameters. */
+  public static RunningServer startSet(Path directory, Map<String, String> parameters)
+      throws IOException {
+    RunningServer server = start("rs0", directory, parameters, Map.of());
     try (RawClient client = server.client()) {
       String member = "{_id: 0, host: '127.0.0.1:" + server.port() + "'}";
       client.run("admin", Json.parse("{replSetInitiate: {_id: 'rs0', members: [" + member + "]}}"));

@@ -5,6 +5,7 @@ import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RunningServer;
 import io.tapdb.tools.backup.Tool;
@@ -16,12 +17,14 @@ import io.tapdb.tools.migrate.move.Mover;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
+import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -40,7 +43,7 @@ class MigrateCommandTest {
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     origin = RunningServer.startSet(directory.resolve("old"));
-    target = RunningServer.startSet(directory.resolve("new"));
+    target = RunningServer.startSet(directory.resolve("new"), Map.of("enableTestCommands", "1"));
   }
 
   @AfterAll
@@ -186,6 +189,29 @@ class MigrateCommandTest {
       assertThat(to.run("swap", doc("dbHash", 1)).get("md5"))
           .hasToString(from.run("swap", doc("dbHash", 1)).get("md5").toString());
       assertThat(ledger.progress().copiedDocuments()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void aTimeoutInTheUrisEndsNeitherTheFeedNorALongerIndexBuild() {
+    origin.client().ok("{insert: 'timed', documents: [{}]}");
+    String options = "/?timeoutMS=2000&readPreference=secondary&readConcernLevel=linearizable";
+    Consumer<String> unheard = warning -> {};
+    try (Side from = Waits.persist(unheard, () -> new Side("--from", uri(origin) + options));
+        Side to = Waits.persist(unheard, () -> new Side("--to", uri(target) + options));
+        Side plain = new Side("--to", uri(target))) {
+      Ledger ledger = Waits.persist(unheard, () -> begin(from, to, "test.timed"));
+      Waits.insist(unheard, () -> follow(from, ledger, any -> {}));
+
+      origin.client().ok("{createIndexes: 'timed', indexes: [{key: {a: 1}, name: 'a'}]}");
+      Doc slow =
+          Json.parse("{failCommands: ['createIndexes'], blockConnection: true, blockTimeMS: 2500}");
+      plain.admin(doc("configureFailPoint", "failCommand", "mode", "alwaysOn", "data", slow));
+      Waits.insist(unheard, () -> follow(from, ledger, any -> {}));
+      plain.admin(doc("configureFailPoint", "failCommand", "mode", "off"));
+
+      assertThat(plain.all("test", doc("listIndexes", "timed"))).hasSize(2);
+      Waits.insist(unheard, () -> from.admin(doc("ping", 1, "maxTimeMS", 5000)));
     }
   }
 

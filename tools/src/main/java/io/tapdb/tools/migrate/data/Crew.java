@@ -71,7 +71,11 @@ public final class Crew implements AutoCloseable {
 
   /** Hands over the next chunk of a portion, and returns whether more is left. */
   public boolean advance(Pair pair, Portion portion, Consumer<Pair.Chunk> work) {
-    return take(portion, () -> pair.chunk(portion.rest, portion.count), work);
+    return take(
+        portion,
+        portion.count <= Pair.FIRST_CHUNK,
+        () -> pair.chunk(portion.rest, portion.count),
+        work);
   }
 
   /** The same for a whole collection in the order of insertion. It cannot go on after a failure. */
@@ -81,7 +85,7 @@ public final class Crew implements AutoCloseable {
     }
     boolean hasMore = false;
     try {
-      hasMore = take(portion, () -> pair.chunk(portion.inOrder, portion.count), work);
+      hasMore = take(portion, true, () -> pair.chunk(portion.inOrder), work);
       return hasMore;
     } finally {
       if (!hasMore) {
@@ -90,8 +94,9 @@ public final class Crew implements AutoCloseable {
     }
   }
 
-  private boolean take(Portion portion, Supplier<Pair.Chunk> read, Consumer<Pair.Chunk> work) {
-    int permits = portion.count <= Pair.FIRST_CHUNK ? 1 : 0;
+  private boolean take(
+      Portion portion, boolean isHeavy, Supplier<Pair.Chunk> read, Consumer<Pair.Chunk> work) {
+    int permits = isHeavy ? 1 : 0;
     heavy.acquireUninterruptibly(permits);
     try {
       Pair.Chunk chunk = read.get();

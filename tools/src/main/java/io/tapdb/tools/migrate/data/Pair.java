@@ -32,6 +32,7 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
   static final int FIRST_CHUNK = 16;
 
   private static final int CHUNK_DOCUMENTS = 10_000;
+  private static final int IN_ORDER_DOCUMENTS = 1000;
   private static final long RANGE_BYTES = 4 << 20;
 
   /**
@@ -137,13 +138,12 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
 
   /** Opens the origin's documents in the order of insertion, which only one cursor can keep. */
   Cursor inOrder() {
-    return openOrigin(doc("hint", doc("$natural", 1), "batchSize", FIRST_CHUNK));
+    return openOrigin(doc("hint", doc("$natural", 1), "batchSize", IN_ORDER_DOCUMENTS));
   }
 
-  /** Reads at most so many documents from that cursor. */
-  Chunk chunk(Cursor inOrder, int count) {
-    List<Doc> documents = inOrder.next(doc("batchSize", count));
-    requireName();
+  /** Reads the next batch of that cursor. */
+  Chunk chunk(Cursor inOrder) {
+    List<Doc> documents = next(inOrder);
     return new Chunk(documents, Range.ALL, inOrder.hasMore() ? Range.ALL : null);
   }
 
@@ -163,15 +163,11 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
 
   private Cursor openOrigin(Doc options) {
     requireName();
-    Doc concern = doc("level", "majority", "afterClusterTime", Value.timestamp(position));
-    return open(
-        origin,
-        Bsons.with(
-            options,
-            "readConcern",
-            concern,
-            "collectionUUID",
-            originChecksName() ? shape.uuid() : null));
+    return open(origin, Bsons.with(options, "readConcern", concern()));
+  }
+
+  private Doc concern() {
+    return doc("level", "majority", "afterClusterTime", Value.timestamp(position));
   }
 
   private List<Doc> next(Cursor cursor) {
@@ -182,16 +178,17 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
     }
   }
 
-  private boolean originChecksName() {
-    return !origin.server().isTapdb() && origin.server().major() >= 6 && !shape.isSeries();
-  }
-
   /** After a rename, a read by name would find nothing or the documents of another collection. */
   private void requireName() {
-    if (!originChecksName()
-        && Listing.withoutIndexes(origin, name())
-            .filter(now -> now.key().equals(shape.key()))
-            .isEmpty()) {
+    if (!origin.server().isTapdb() && origin.server().major() >= 6 && !shape.isSeries()) {
+      // unlike a listing, this sees the names as of the majority, as the read does
+      Doc nothing = doc("find", name().collection(), "filter", doc("_id", doc("$in", List.of())));
+      origin.run(
+          name().database(),
+          Bsons.with(nothing, "collectionUUID", shape.uuid(), "readConcern", concern()));
+    } else if (Listing.withoutIndexes(origin, name())
+        .filter(now -> now.key().equals(shape.key()))
+        .isEmpty()) {
       throw Listing.moved(shape);
     }
   }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Feed implements AutoCloseable {
   private static final int AHEAD_BYTES = 4 * Batcher.USUAL_BYTES;
-  private static final int ENTRIES = 4000;
+  static final int ENTRIES = 4000;
 
   /** Changes gather for so long, since a request for each would cost more than their writes. */
   private static final int GATHER_MILLIS = 25;
@@ -118,8 +118,8 @@ public final class Feed implements AutoCloseable {
             doc("ts", doc("$gte", Value.timestamp(after))),
             "tailable",
             true,
-            "awaitData",
-            true,
+            "batchSize",
+            ENTRIES,
             "readConcern",
             doc("level", "majority"));
     try (Cursor cursor = origin.open("local", find)) {
@@ -136,7 +136,7 @@ public final class Feed implements AutoCloseable {
           return;
         }
         gather(batch);
-        batch = cursor.next(doc("batchSize", ENTRIES, "maxTimeMS", 500));
+        batch = cursor.next();
       }
     }
   }
@@ -159,7 +159,7 @@ public final class Feed implements AutoCloseable {
     long nudged = Waits.millis();
     try (Cursor cursor = origin.open("admin", StreamEvents.command(origin.server(), after))) {
       while (!isClosed && cursor.hasMore()) {
-        List<Doc> batch = fragments.join(cursor.next(doc("batchSize", ENTRIES, "maxTimeMS", 100)));
+        List<Doc> batch = fragments.join(cursor.next());
         if (batch.isEmpty() && fragments.isWithinEvent()) {
           continue;
         }

@@ -55,7 +55,7 @@ record StreamEvents(Scope scope, Server origin, Consumer<Change> changes) {
     if (origin.splitsEvents()) {
       stages.add(doc("$changeStreamSplitLargeEvent", Doc.EMPTY));
     }
-    return doc("aggregate", 1, "pipeline", stages, "cursor", Doc.EMPTY);
+    return doc("aggregate", 1, "pipeline", stages, "tailable", true, "batchSize", Feed.ENTRIES);
   }
 
   void read(Doc event, long time) {

@@ -1,25 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.side;
 
-import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.elements;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
+import static io.tapdb.tools.migrate.side.Session.raw;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.mongodb.CursorType;
+import com.mongodb.MongoException;
+import com.mongodb.ReadConcern;
+import com.mongodb.client.AggregateIterable;
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.FindIterable;
+import com.mongodb.client.MongoCursor;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.MongoIterable;
+import com.mongodb.client.cursor.TimeoutMode;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.bson.BsonTimestamp;
+import org.bson.RawBsonDocument;
 
-/** The results of a command, batch by batch, as slices of the replies. */
+/**
+ * The results of a {@code find}, an {@code aggregate} or a {@code listCollections}, batch by batch
+ * and undecoded. The driver keeps the cursor: it retries the first request, stays with the server
+ * that has answered, and applies {@code timeoutMS} to each batch.
+ */
 public final class Cursor implements AutoCloseable {
+  /** How long a server waits for changes before it sends an empty batch. */
+  private static final long AWAIT_MILLIS = 100;
+
   private final Session session;
   private final String database;
   private final Doc command;
-  private String collection;
-  private long id;
+  private MongoCursor<RawBsonDocument> results;
   private String token = "";
 
   /** The command is sent for the first batch. Closing the cursor closes the session. */
@@ -30,37 +48,100 @@ public final class Cursor implements AutoCloseable {
   }
 
   public boolean hasMore() {
-    return collection == null || id != 0;
+    return results == null || results.getServerCursor() != null;
   }
 
-  /** The next batch, of the size that the command names. */
+  /** The next batch as the server has sent it, so that nothing that was read waits here. */
   public List<Doc> next() {
-    return next(doc("batchSize", command.get("batchSize")));
-  }
-
-  /** The next batch, with these options for {@code getMore}. */
-  public List<Doc> next(Doc options) {
-    boolean isFirst = collection == null;
-    Doc request =
-        isFirst
-            ? command
-            : new DocWriter()
-                .put("getMore", id)
-                .put("collection", collection)
-                .copyAll(options)
-                .build();
-    // after a failure there is nothing to kill, or nobody to ask
-    id = 0;
-    Doc cursor = part(session.run(database, request), "cursor");
-    id = number(cursor, "id");
-    collection = text(cursor, "ns").substring(database.length() + 1);
-    token = text(cursor, "postBatchResumeToken", "_data");
-    return elements(cursor, isFirst ? "firstBatch" : "nextBatch", Value::doc);
+    List<Doc> batch = new ArrayList<>();
+    try {
+      results = results == null ? request().cursor() : results;
+      RawBsonDocument each = results.tryNext();
+      while (each != null) {
+        batch.add(Session.bytes(each));
+        each = results.available() > 0 ? results.next() : null;
+      }
+      token = Replies.RESUME_TOKEN.get();
+      return batch;
+    } catch (MongoException thrown) {
+      throw Failure.of(session.describe(database, command), thrown);
+    }
   }
 
   /** The data of the resume token behind the last batch of a change stream. */
   public String token() {
     return token;
+  }
+
+  private MongoIterable<RawBsonDocument> request() {
+    ClientSession own = session.driver();
+    MongoDatabase from = session.database(database);
+    if (command.has("readConcern")) {
+      from = from.withReadConcern(ReadConcern.MAJORITY);
+      long after = number(command, "readConcern", "afterClusterTime");
+      own.advanceOperationTime(after == 0 ? null : new BsonTimestamp(after));
+    }
+    return switch (command.firstName()) {
+      case "find" -> find(from, own);
+      case "aggregate" -> aggregate(from, own);
+      case "listCollections" ->
+          from.listCollections(own, RawBsonDocument.class).filter(option("filter"));
+      default -> throw new IllegalArgumentException("no cursor for " + command.firstName());
+    };
+  }
+
+  private FindIterable<RawBsonDocument> find(MongoDatabase from, ClientSession own) {
+    requireOnly("filter", "projection", "sort", "hint", "min", "max", "limit", "tailable");
+    FindIterable<RawBsonDocument> find =
+        from.getCollection(text(command, "find"), RawBsonDocument.class)
+            .find(own, raw(part(command, "filter")))
+            .projection(option("projection"))
+            .sort(option("sort"))
+            .hint(option("hint"))
+            .min(option("min"))
+            .max(option("max"))
+            .limit((int) number(command, "limit"))
+            .batchSize((int) number(command, "batchSize"));
+    if (command.has("tailable")) {
+      find.cursorType(CursorType.TailableAwait).maxAwaitTime(awaitMillis(from), MILLISECONDS);
+    }
+    return from.getTimeout(MILLISECONDS) == null ? find : find.timeoutMode(TimeoutMode.ITERATION);
+  }
+
+  private AggregateIterable<RawBsonDocument> aggregate(MongoDatabase from, ClientSession own) {
+    requireOnly("pipeline", "hint", "allowDiskUse", "cursor", "tailable");
+    List<RawBsonDocument> stages = elements(command, "pipeline", each -> raw(each.doc()));
+    String collection = text(command, "aggregate");
+    AggregateIterable<RawBsonDocument> aggregate =
+        collection.isEmpty()
+            ? from.aggregate(own, stages, RawBsonDocument.class)
+            : from.getCollection(collection, RawBsonDocument.class).aggregate(own, stages);
+    aggregate.hint(option("hint")).allowDiskUse(command.has("allowDiskUse") ? true : null);
+    if (command.has("tailable")) {
+      aggregate
+          .batchSize((int) number(command, "batchSize"))
+          .maxAwaitTime(awaitMillis(from), MILLISECONDS);
+    }
+    return from.getTimeout(MILLISECONDS) == null
+        ? aggregate
+        : aggregate.timeoutMode(TimeoutMode.ITERATION);
+  }
+
+  /** An option that the driver is not given must not be lost in silence. */
+  private void requireOnly(String... options) {
+    Doc unknown = command.without(command.firstName(), "readConcern", "batchSize").without(options);
+    if (!unknown.isEmpty()) {
+      throw new IllegalArgumentException("a cursor has no option " + unknown.firstName());
+    }
+  }
+
+  private RawBsonDocument option(String name) {
+    return command.has(name) ? raw(command.get(name).doc()) : null;
+  }
+
+  private static long awaitMillis(MongoDatabase from) {
+    Long timeout = from.getTimeout(MILLISECONDS);
+    return timeout == null || timeout == 0 ? AWAIT_MILLIS : Math.min(AWAIT_MILLIS, timeout / 2);
   }
 
   /** Hands over all results, and closes. */
@@ -75,11 +156,9 @@ public final class Cursor implements AutoCloseable {
   @Override
   public void close() {
     try (session) {
-      if (id != 0) {
-        session.run(database, doc("killCursors", collection, "cursors", List.of(id)));
+      if (results != null) {
+        results.close();
       }
-    } catch (Failure unreachable) {
-      // the server ends an idle cursor by itself
     }
   }
 }

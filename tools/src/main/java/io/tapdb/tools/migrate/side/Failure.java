@@ -7,6 +7,7 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoConnectionPoolClearedException;
 import com.mongodb.MongoException;
+import com.mongodb.MongoOperationTimeoutException;
 import com.mongodb.MongoServerUnavailableException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoTimeoutException;
@@ -69,6 +70,9 @@ public final class Failure extends RuntimeException {
   }
 
   static Failure of(String what, MongoException thrown) {
+    if (thrown instanceof MongoOperationTimeoutException && thrown.getCause() != null) {
+      return of(ErrorCode.MAX_TIME_MS_EXPIRED, what + ": no answer within timeoutMS");
+    }
     if (thrown instanceof MongoSocketException
         || thrown instanceof MongoTimeoutException
         || thrown instanceof MongoConnectionPoolClearedException

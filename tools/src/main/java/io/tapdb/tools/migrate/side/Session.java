@@ -7,20 +7,20 @@ import static io.tapdb.tools.migrate.side.Bsons.number;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
 
-import com.mongodb.ClientSessionOptions;
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
-import com.mongodb.ReadPreference;
 import com.mongodb.TransactionOptions;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoDatabase;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.bson.ByteBuf;
 import org.bson.RawBsonDocument;
@@ -32,7 +32,6 @@ public final class Session implements AutoCloseable {
   private static final int STATEMENTS = 20_000;
   private static final TransactionOptions DURABLE =
       TransactionOptions.builder()
-          .readPreference(ReadPreference.primary())
           .readConcern(ReadConcern.LOCAL)
           .writeConcern(WriteConcern.MAJORITY)
           .build();
@@ -40,12 +39,23 @@ public final class Session implements AutoCloseable {
   private final Side side;
   private final MongoClient client;
   private final ClientSession session;
+  private final boolean isPatient;
 
-  Session(Side side, MongoClient client) {
+  Session(Side side, MongoClient client, boolean isPatient) {
     this.side = side;
     this.client = client;
-    this.session =
-        client.startSession(ClientSessionOptions.builder().causallyConsistent(false).build());
+    this.isPatient = isPatient;
+    this.session = client.startSession();
+  }
+
+  ClientSession driver() {
+    return session;
+  }
+
+  MongoDatabase database(String name) {
+    side.requireAllowed();
+    MongoDatabase usual = client.getDatabase(name);
+    return isPatient ? usual.withTimeout(0, TimeUnit.MILLISECONDS) : usual;
   }
 
   /** What {@code killSessions} calls it. */
@@ -54,22 +64,30 @@ public final class Session implements AutoCloseable {
         new RawBsonDocument(session.getServerSession().getIdentifier(), new BsonDocumentCodec()));
   }
 
-  private static Doc bytes(RawBsonDocument raw) {
+  static RawBsonDocument raw(Doc document) {
+    return new RawBsonDocument(document.bytes(), document.offset(), document.length());
+  }
+
+  static Doc bytes(RawBsonDocument raw) {
     ByteBuf buffer = raw.getByteBuffer();
     return new Doc(buffer.array(), buffer.position(), buffer.remaining());
   }
 
   /** Runs a command; it fails also if a statement does, unless with a harmless code. */
   Doc run(String database, Doc command, ErrorCode... harmless) {
-    side.requireAllowed();
-    RawBsonDocument raw = new RawBsonDocument(command.bytes(), command.offset(), command.length());
+    MongoDatabase on = database(database);
+    Doc sent = command;
+    if (command.has("maxTimeMS") && on.getTimeout(TimeUnit.MILLISECONDS) != null) {
+      // the driver writes this field itself then
+      on = on.withTimeout(number(command, "maxTimeMS"), TimeUnit.MILLISECONDS);
+      sent = command.without("maxTimeMS");
+    }
     Doc reply;
     try {
-      reply = bytes(client.getDatabase(database).runCommand(session, raw, RawBsonDocument.class));
+      reply = bytes(on.runCommand(session, raw(sent), RawBsonDocument.class));
     } catch (MongoException thrown) {
       throw Failure.of(describe(database, command), thrown);
     }
-    side.heard(reply);
     if (reply.has("writeConcernError")) {
       throw Failure.of(describe(database, command), part(reply, "writeConcernError"));
     }
@@ -81,7 +99,7 @@ public final class Session implements AutoCloseable {
     return reply;
   }
 
-  private String describe(String database, Doc command) {
+  String describe(String database, Doc command) {
     String collection = text(command, command.firstName());
     return command.firstName()
         + (collection.isEmpty() ? "" : " of " + database + "." + collection)

@@ -5,25 +5,23 @@ import static io.tapdb.tools.migrate.side.Bsons.at;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.elements;
 import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import com.mongodb.connection.ClusterDescription;
-import com.mongodb.connection.ClusterType;
-import com.mongodb.connection.ServerDescription;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.proto.uri.LoginBounds;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -36,11 +34,10 @@ public final class Side implements AutoCloseable {
 
   private final ConnectionString uri;
   private final MongoClient client;
-  private final AtomicLong latest = new AtomicLong();
+  private final Replies replies = new Replies();
   private final Server server;
   private final Identity identity;
   private volatile String prohibition;
-  private MongoClient patientClient;
 
   /**
    * Connects.
@@ -53,7 +50,7 @@ public final class Side implements AutoCloseable {
       throw Failure.of(
           ErrorCode.FAILED_TO_PARSE, option + " needs a host and port, not a Unix socket");
     }
-    client = connect(SILENCE_SECONDS);
+    client = connect();
     try {
       Doc hello = admin(doc("isMaster", 1));
       Doc build = admin(doc("buildInfo", 1));
@@ -109,37 +106,22 @@ public final class Side implements AutoCloseable {
     }
   }
 
-  private MongoClient connect(int silenceSeconds) {
+  private MongoClient connect() {
     MongoClientSettings.Builder settings =
         MongoClientSettings.builder()
             .applicationName("tapdb migrate")
-            .applyToSocketSettings(socket -> socket.readTimeout(silenceSeconds, TimeUnit.SECONDS))
+            .applyToSocketSettings(socket -> socket.readTimeout(SILENCE_SECONDS, TimeUnit.SECONDS))
             .applyConnectionString(uri)
-            .applyToClusterSettings(
-                cluster ->
-                    cluster.serverSelector(Side::oneRouter).localThreshold(1, TimeUnit.HOURS));
+            .readPreference(ReadPreference.primary())
+            .readConcern(ReadConcern.DEFAULT)
+            .addCommandListener(replies);
     PemOptions.of(uri.getConnectionString())
         .ifPresent(
             context ->
                 settings.applyToSslSettings(
                     tls ->
                         tls.context(context).enabled(!Boolean.FALSE.equals(uri.getSslEnabled()))));
-    if (silenceSeconds == 0) {
-      settings.applyToSocketSettings(socket -> socket.readTimeout(0, TimeUnit.SECONDS));
-    }
     return MongoClients.create(settings.build());
-  }
-
-  /** A cursor lives on one router, so all commands go to the first that answers. */
-  private static List<ServerDescription> oneRouter(ClusterDescription cluster) {
-    List<ServerDescription> all = cluster.getServerDescriptions();
-    return cluster.getType() != ClusterType.SHARDED
-        ? all
-        : all.stream()
-            .filter(ServerDescription::isOk)
-            .sorted(Comparator.comparing(each -> each.getAddress().toString()))
-            .limit(1)
-            .toList();
   }
 
   private String clusterId() {
@@ -201,20 +183,17 @@ public final class Side implements AutoCloseable {
 
   /** The latest timestamp that a reply has named. */
   public long latest() {
-    return latest.get();
+    return replies.latest.get();
   }
 
   /** Opens a session. */
   public Session session() {
-    return new Session(this, client);
+    return new Session(this, client, false);
   }
 
-  /** Opens a session for commands that may take hours. */
-  public synchronized Session patientSession() {
-    if (patientClient == null) {
-      patientClient = connect(0);
-    }
-    return new Session(this, patientClient);
+  /** Opens a session for commands that may take hours, whatever timeouts the URI has. */
+  public Session patientSession() {
+    return new Session(this, client, true);
   }
 
   /** Runs a command. */
@@ -243,6 +222,11 @@ public final class Side implements AutoCloseable {
 
   /** All results of a command that has few. */
   public List<Doc> all(String database, Doc command) {
+    if (command.has("listIndexes")) {
+      // the driver cannot ask which are still being built; one reply has room for all
+      return new ArrayList<>(
+          elements(part(run(database, command), "cursor"), "firstBatch", Value::doc));
+    }
     List<Doc> all = new ArrayList<>();
     open(database, command).drain(all::add);
     return all;
@@ -253,10 +237,6 @@ public final class Side implements AutoCloseable {
     return all(database, Bsons.with(find, "limit", 1)).stream().findFirst().orElse(Doc.EMPTY);
   }
 
-  void heard(Doc reply) {
-    latest.accumulateAndGet(number(reply, "operationTime"), Math::max);
-  }
-
   /** The hosts of its URI. */
   @Override
   public String toString() {
@@ -264,10 +244,7 @@ public final class Side implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
     client.close();
-    if (patientClient != null) {
-      patientClient.close();
-    }
   }
 }
