@@ -164,11 +164,8 @@ final class CostComparison implements CostTolerance.Probe {
   }
 
   @Override
-  public List<BsonDocument> indexesOn(List<String> fields) {
-    return indexes.stream()
-        .map(Workload.Index::definition)
-        .filter(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields))
-        .toList();
+  public List<BsonDocument> indexes() {
+    return indexes.stream().map(Workload.Index::definition).toList();
   }
 
   @Override

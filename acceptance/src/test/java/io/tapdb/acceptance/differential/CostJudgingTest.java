@@ -20,7 +20,7 @@ class CostJudgingTest {
     }
 
     @Override
-    public List<BsonDocument> indexesOn(List<String> fields) {
+    public List<BsonDocument> indexes() {
       return List.of();
     }
 

@@ -21,8 +21,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   interface Probe {
     long count(BsonDocument count);
 
-    /** The definitions of the indexes on these fields. */
-    List<BsonDocument> indexesOn(List<String> fields);
+    /** The definitions of all indexes. */
+    List<BsonDocument> indexes();
 
     boolean costsTooMuch(BsonDocument request);
 
@@ -144,13 +144,24 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   /** MongoDB has read a collection once for a hash table, and TapDB has read an index first. */
   private static boolean hashesLater(Excess excess) {
     Cost mongod = excess.mongod;
-    long throughIndex = excess.tapdb.keys() - mongod.keys();
+    long hashed = mongod.documents() - mongod.keys();
+    long keys = excess.tapdb.keys() - mongod.keys();
+    // the keys of a plan that gave way to a scan count as those of a trial, its documents do not
+    long throughIndex = keys <= 0 && joinsByWildcard(excess) ? hashed : keys;
     return joins(excess.query)
         && throughIndex > 0
-        && throughIndex <= 2 * (mongod.documents() - mongod.keys())
+        && throughIndex <= 2 * hashed
         && new Cost(mongod.keys(), excess.tapdb.documents() - throughIndex, false, "")
             .excessOver(mongod)
             .isEmpty();
+  }
+
+  private static boolean joinsByWildcard(Excess excess) {
+    String request = Values.text(excess.query.request());
+    return excess.probe.indexes().stream()
+        .map(index -> index.getDocument("key"))
+        .filter(key -> key.keySet().stream().anyMatch(path -> path.endsWith("$**")))
+        .anyMatch(key -> request.contains("foreignField: \"" + key.getFirstKey() + "\""));
   }
 
   private static boolean sortsBySparse(Excess excess) {
@@ -191,7 +202,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   private static Stream<BsonDocument> indexesOfMongod(Excess excess) {
     List<String> fields =
         INDEXED.matcher(excess.mongod.plan()).results().map(found -> found.group(1)).toList();
-    return excess.probe.indexesOn(fields).stream();
+    return excess.probe.indexes().stream()
+        .filter(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields));
   }
 
   private static boolean trustsInJoin(Excess excess) {
