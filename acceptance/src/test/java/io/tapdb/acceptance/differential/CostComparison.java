@@ -27,9 +27,13 @@ final class CostComparison implements CostTolerance.Probe {
 
   private static final int TIME_IS_UP = 50;
 
-  /** It takes two fields of one array for two arrays, and chooses an index that it cannot use. */
+  /**
+   * It takes two fields of one array for two arrays, chooses an index that it cannot use, and fails
+   * at a negated {@code $expr}.
+   */
   private static final Pattern FAULTS_OF_MONGODB =
-      Pattern.compile("parallel arrays|on multikey paths cannot use an index");
+      Pattern.compile(
+          "parallel arrays|on multikey paths cannot use an index|invert inexact bounds");
 
   private final ProfiledServer mongod;
   private final ProfiledServer tapdb;
