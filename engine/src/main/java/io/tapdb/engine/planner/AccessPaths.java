@@ -28,6 +28,11 @@ final class AccessPaths {
   /** Up to this many documents are simply read by their ids. */
   private static final int FEW_IDS = 40;
 
+  /** The first keys of an index do not show that it has several for each document. */
+  private static final Comparator<IndexAccess> MOST_PROMISING_FIRST =
+      Comparator.comparingInt(IndexAccess::rank)
+          .thenComparing(use -> use.choice().index().isMultikey());
+
   private final PlanningScope scope;
   private final List<IndexEntry> indexes;
   private final List<SpecialAccess> special;
@@ -179,7 +184,7 @@ final class AccessPaths {
         }
       }
     }
-    found.sort(Comparator.comparingInt(IndexAccess::rank));
+    found.sort(MOST_PROMISING_FIRST);
     return found;
   }
 }

@@ -76,6 +76,9 @@ final class PlanTrial {
   private final boolean anyOrdered;
   private final boolean readsDocuments;
 
+  /** The rows that the query has returned, whose documents only some plans would read again. */
+  private final long returned;
+
   /** The candidates that find their rows without documents; null until that is asked. */
   private List<Candidate> ofKeys;
 
@@ -85,6 +88,11 @@ final class PlanTrial {
    * @param readsDocuments whether all plans run as they are, so that their statistics can be shown
    */
   PlanTrial(List<Candidate> candidates, boolean readsDocuments) {
+    this(candidates, readsDocuments, 0);
+  }
+
+  private PlanTrial(List<Candidate> candidates, boolean readsDocuments, long returned) {
+    this.returned = returned;
     this.candidates = candidates;
     this.anyOrdered = candidates.stream().anyMatch(Candidate::ordered);
     this.readsDocuments = readsDocuments;
@@ -146,9 +154,11 @@ final class PlanTrial {
   }
 
   /** Looks for a plan that does the whole query with about as much as one has spent on a part. */
-  Outcome challenge(Reader reader, Candidate running, long spent) {
+  Outcome challenge(Reader reader, Candidate running, long spent, long returnedRows) {
     if (spent < LAST_BUDGET) {
-      return round(reader, GROWTH * spent, Progress.FINISHED, running).getFirst();
+      return new PlanTrial(candidates, false, returnedRows)
+          .round(reader, GROWTH * spent, Progress.FINISHED, running)
+          .getFirst();
     }
     // a long query is not run twice: only a rival that needs less than was spent is worth a change
     List<Candidate> rivals = candidates.stream().filter(each -> each != running).toList();
@@ -247,7 +257,8 @@ final class PlanTrial {
         fetches
             ? Math.min(attempt.withoutDocument, candidate.window().likely().returnedOf(rows))
             : 0;
-    double cost = 1 + stage.keysExamined() + DOCUMENT * (stage.docsExamined() + late);
+    long spared = Math.min(returned, isChange ? late : late + stage.docsExamined());
+    double cost = 1 + stage.keysExamined() + DOCUMENT * (stage.docsExamined() + late - spared);
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
     cost /= progress == Progress.NONE ? results + 1 : 1;
     return new Outcome(candidate, progress, results, reader.examined(), cost, stage);

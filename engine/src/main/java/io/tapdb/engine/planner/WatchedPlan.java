@@ -116,7 +116,7 @@ final class WatchedPlan implements PlanNode {
       PlanTrial.Outcome best =
           untried && found < trial.firstBatch(current)
               ? trial.begin(reader, current).getFirst()
-              : trial.challenge(reader, current, spent);
+              : trial.challenge(reader, current, spent, stats.advanced);
       boolean fits = best.isDecided() && (stats.advanced == 0 || best.candidate().hasRecordIds());
       Candidate winner = fits ? best.candidate() : current;
       selection.retried(winner, best.examined(), winner == current);

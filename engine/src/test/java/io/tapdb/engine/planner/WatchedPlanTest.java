@@ -76,6 +76,23 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aPlanIsKeptWhenItsRivalWouldReadTheReturnedDocumentsAgain() {
+    run("{a: {$lt: 5}, b: {$lt: 3000}}");
+    ExaminedWork work = run("{a: {$lt: 3000}, b: {$lt: 1700}}");
+    assertThat(work.keys + work.documents).isLessThanOrEqualTo(6000);
+  }
+
+  @Test
+  void ofTwoIndexesThatBeginAlikeTheOneWithOneKeyForEachDocumentIsTaken() {
+    engine.dropIndex("shop_1");
+    engine.createIndex("{key: {shop: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1, x: 1}}");
+    engine.createIndex("{key: {shop: 1, x: 1}}");
+    ExaminedWork work = new ExaminedWork();
+    work.find(engine, TestEngine.query("{shop: {$lt: 1}}").withSort(Json.parse("{shop: 1}")));
+    assertThat(work.keys).isLessThanOrEqualTo(3000);
+  }
+
+  @Test
   void theRivalKeepsTheOrderAndThePlaceOfASkip() {
     Function<String, FindRequest> page =
         end ->
