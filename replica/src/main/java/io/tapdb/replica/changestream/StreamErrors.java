@@ -2,24 +2,14 @@
 package io.tapdb.replica.changestream;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import java.util.Set;
 
 /** The errors of change streams, with the labels by which drivers decide whether to resume. */
 public final class StreamErrors {
-  private static final Set<Integer> RESUMABLE =
-      Set.of(
-          6, 7, 63, 89, 91, 133, 150, 189, 234, 262, 9001, 10107, 11600, 11602, 13388, 13435,
-          13436);
-
   private StreamErrors() {}
-
-  /** Whether a stream that failed with this code may continue later, or on another member. */
-  public static boolean isResumable(int code) {
-    return RESUMABLE.contains(code);
-  }
 
   /** The failure with the label that belongs to it. */
   public static TapdbException labelled(TapdbException failure) {
@@ -27,7 +17,7 @@ public final class StreamErrors {
     String label =
         switch (code) {
           case 280, 286 -> "NonResumableChangeStreamError";
-          default -> isResumable(code) ? "ResumableChangeStreamError" : null;
+          default -> PassingError.RESUMABLE_STREAM.has(code) ? "ResumableChangeStreamError" : null;
         };
     if (label == null || failure.details().has("errorLabels")) {
       return failure;

@@ -2,6 +2,7 @@
 package io.tapdb.replica.command;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -69,33 +70,18 @@ final class ErrorLabels {
   static void write(Invocation request, int code, boolean wrote, DocWriter reply) {
     TransactionUse transaction = request.transactionUse();
     if (transaction != null && transaction.fields().isStatement()) {
-      if (isTransient(code) || isRetryable(code)) {
+      if (PassingError.TRANSACTION.has(code) || PassingError.RETRYABLE_WRITE.has(code)) {
         reply.openArray(FIELD).add(TRANSIENT).close();
       }
-    } else if ((request.isRetryable() || transaction != null) && isRetryable(code)) {
+    } else if ((request.isRetryable() || transaction != null)
+        && PassingError.RETRYABLE_WRITE.has(code)) {
       reply.openArray(FIELD).add(RETRYABLE);
       if (!wrote && transaction == null) {
         reply.add(NOTHING_WRITTEN);
       }
       reply.close();
-    } else if (transaction != null && isTransient(code)) {
+    } else if (transaction != null && PassingError.TRANSACTION.has(code)) {
       reply.openArray(FIELD).add(TRANSIENT).close();
     }
-  }
-
-  /** Whether a transaction that failed with this code may succeed when it is run again. */
-  private static boolean isTransient(int code) {
-    return switch (code) {
-      case 24, 112, 239, 246, 251, 267, 365 -> true;
-      default -> false;
-    };
-  }
-
-  /** Whether a write that failed with this code may succeed when it is retried. */
-  static boolean isRetryable(int code) {
-    return switch (code) {
-      case 6, 7, 89, 91, 134, 189, 262, 9001, 10107, 11600, 11602, 13435, 13436 -> true;
-      default -> false;
-    };
   }
 }

@@ -2,6 +2,7 @@
 package io.tapdb.replica.node;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -12,7 +13,6 @@ import io.tapdb.election.config.Member;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.changestream.StreamErrors;
 import io.tapdb.replica.concern.ConcernWaiters;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.data.NodeData;
@@ -172,7 +172,7 @@ public final class FeatureLevels {
             Value code = reply.get("code");
             if (code.isMissing() || code.int32() == ErrorCode.CHANGE_STREAM_HISTORY_LOST.code()) {
               awaitStored(level, operation, then, refused);
-            } else if (!StreamErrors.isResumable(code.int32())) {
+            } else if (!PassingError.RESUMABLE_STREAM.has(code.int32())) {
               refused.accept(
                   new TapdbException(ErrorCode.NOT_IMPLEMENTED, reply.get("errmsg").string()));
             } else {

@@ -2,6 +2,7 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -9,7 +10,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.backup.client.SourceAddress;
 import io.tapdb.replica.backup.client.SourceChoice;
-import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.feed.FeedRequest;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.tools.definitions.Endpoint;
@@ -75,7 +75,7 @@ final class SetEndpoint implements Endpoint {
       } catch (TapdbException failure) {
         failedNanos = failedNanos == null ? Long.valueOf(System.nanoTime()) : failedNanos;
         boolean isLate = (System.nanoTime() - failedNanos) / 1_000_000 >= address.timeoutMillis();
-        if (isLate || !isAboutMember(failure)) {
+        if (isLate || !PassingError.NO_PRIMARY.has(failure)) {
           throw failure;
         }
         chosen = null;
@@ -99,12 +99,6 @@ final class SetEndpoint implements Endpoint {
       request.open("$readPreference").put("mode", "primaryPreferred").close();
     }
     return request.build();
-  }
-
-  private static boolean isAboutMember(TapdbException failure) {
-    return BackgroundWrites.isStepDown(failure)
-        || failure.code() == ErrorCode.HOST_UNREACHABLE
-        || failure.code() == ErrorCode.NOT_PRIMARY_NO_SECONDARY_OK;
   }
 
   static void pause() {
@@ -157,7 +151,7 @@ final class SetEndpoint implements Endpoint {
       if (failure.code() == ErrorCode.COMMAND_NOT_SUPPORTED) {
         throw new TapdbException(failure.code(), host + ": " + failure.getMessage());
       }
-      if (!isAboutMember(failure)) {
+      if (!PassingError.NO_PRIMARY.has(failure)) {
         throw failure;
       }
       // the choice names the host itself

@@ -3,10 +3,10 @@ package io.tapdb.tools.dump;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.link.clone.BackgroundWrites;
 import io.tapdb.replica.link.clone.CloneRequest.Mode;
 import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Shape;
@@ -45,9 +45,8 @@ public record Destination(
 
   /** The message of an error, which is thrown instead if the next steps would fail as well. */
   static String reason(TapdbException refused) {
-    if (BackgroundWrites.isStepDown(refused)
-        || Set.of(ErrorCode.HOST_UNREACHABLE, ErrorCode.UNAUTHORIZED, ErrorCode.OUT_OF_DISK_SPACE)
-            .contains(refused.code())) {
+    if (PassingError.NO_PRIMARY.has(refused)
+        || Set.of(ErrorCode.UNAUTHORIZED, ErrorCode.OUT_OF_DISK_SPACE).contains(refused.code())) {
       throw refused;
     }
     return refused.getMessage();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.clone;
 
-import io.tapdb.document.AnyErrorCode;
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.Engine;
@@ -16,7 +14,6 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,24 +23,10 @@ import java.util.function.Function;
  * at any step. Each write ends in one callback, on a worker.
  */
 public final class BackgroundWrites {
-  private static final Set<AnyErrorCode> LOST_LEAD =
-      Set.of(
-          ErrorCode.NOT_WRITABLE_PRIMARY,
-          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
-          ErrorCode.PRIMARY_STEPPED_DOWN,
-          ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
-          ErrorCode.INTERRUPTED_AT_SHUTDOWN,
-          ErrorCode.SHUTDOWN_IN_PROGRESS);
-
   private final NodeContext node;
 
   public BackgroundWrites(NodeContext node) {
     this.node = node;
-  }
-
-  /** Whether a failure says only that the work is now up to the next primary. */
-  public static boolean isStepDown(TapdbException failure) {
-    return LOST_LEAD.contains(failure.code());
   }
 
   /** Whether this node takes writes. */

@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
@@ -356,7 +357,7 @@ final class Clone implements CopyRounds.Owner {
   @Override
   public void failed(TapdbException why) {
     end();
-    if (record == null || BackgroundWrites.isStepDown(why)) {
+    if (record == null || PassingError.STEP_DOWN.has(why)) {
       listener.failed(why);
       return;
     }

@@ -2,6 +2,7 @@
 package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.link.feed.FeedMessage;
@@ -50,7 +51,7 @@ final class OriginReader {
             // the code of a member that has lost the lead would be taken for this node's
             refused.accept(
                 new TapdbException(
-                    BackgroundWrites.isStepDown(why) ? ErrorCode.OPERATION_FAILED : why.code(),
+                    PassingError.STEP_DOWN.has(why) ? ErrorCode.OPERATION_FAILED : why.code(),
                     "cannot read " + origin + ": " + why.getMessage()));
           }
 

@@ -3,6 +3,7 @@ package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -171,7 +172,7 @@ public final class Relay implements FeedSource, Cloner.Outcome, Operation {
   synchronized boolean isInterrupted() {
     return failure == null
         ? result != null && term != node.member().view().term()
-        : BackgroundWrites.isStepDown(failure);
+        : PassingError.STEP_DOWN.has(failure);
   }
 
   synchronized boolean isIdle() {

@@ -8,27 +8,10 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.level.FeatureLevel;
-import java.util.Set;
 
 /** Decides what an error of an origin means to the reader of its feed. */
 final class OriginErrors {
-  private static final Set<ErrorCode> PASSING =
-      Set.of(
-          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
-          ErrorCode.NOT_YET_INITIALIZED,
-          ErrorCode.INTERRUPTED,
-          ErrorCode.INTERRUPTED_AT_SHUTDOWN,
-          ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE,
-          ErrorCode.SHUTDOWN_IN_PROGRESS,
-          ErrorCode.ADMISSION_QUEUE_OVERFLOW);
-
   private OriginErrors() {}
-
-  /** Whether the error says no more than that this member cannot answer now. */
-  static boolean passes(int code) {
-    ErrorCode known = ErrorCode.of(code);
-    return known != null && PASSING.contains(known);
-  }
 
   /** Whether another member may have a longer oplog, or a newer version. */
   static boolean isOfOneMember(TapdbException error) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.link.feed;
 
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -160,7 +161,7 @@ public final class OriginSet implements FeedSource {
     }
 
     private void refusedBy(TapdbException error) {
-      if (OriginErrors.passes(error.code().code())) {
+      if (PassingError.MEMBER_BUSY.has(error)) {
         listener.silent(error.getMessage());
       } else if (OriginErrors.isOfOneMember(error) || !isSeed()) {
         refusal = refusal == null || isSeed() ? error : refusal;

@@ -4,6 +4,7 @@ package io.tapdb.replica.link.feed;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.InternalErrors;
@@ -72,7 +73,7 @@ final class OwnSet implements FeedSource {
     if (closed) {
       return;
     }
-    if (OriginErrors.passes(refusal.code().code())) {
+    if (PassingError.MEMBER_BUSY.has(refusal)) {
       listener.silent(refusal.getMessage());
       ports.workers().schedule(PAUSE_MILLIS, () -> serve(request, listener));
     } else {

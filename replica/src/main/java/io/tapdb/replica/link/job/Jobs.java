@@ -3,6 +3,7 @@ package io.tapdb.replica.link.job;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -265,7 +266,7 @@ public final class Jobs {
 
     @Override
     public void failed(TapdbException failure) {
-      if (BackgroundWrites.isStepDown(failure)) {
+      if (PassingError.STEP_DOWN.has(failure)) {
         busy.remove(job.name());
         outcome.failed(failure);
         return;

@@ -12,30 +12,14 @@ import com.mongodb.MongoServerUnavailableException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoTimeoutException;
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.PassingError;
 import io.tapdb.document.bson.Doc;
 import java.util.Collections;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Why a step of a move has failed, and whether that passes by itself. */
 public final class Failure extends RuntimeException {
-  /**
-   * Servers' codes: the network, elections, lost cursors, conflicts, overload, and an unlucky
-   * sample.
-   */
-  private static final Set<Integer> PASSING =
-      Stream.of(
-              List.of(6, 7, 50, 89, 202, 262, 9001),
-              List.of(64, 91, 133, 134, 189, 211, 10107, 11600, 11602, 13388, 13435, 13436),
-              List.of(43, 136, 175, 234, 237, 361, 11601),
-              List.of(24, 46, 112, 117, 225, 239, 246, 251, 276, 12586, 12587),
-              List.of(146, 365, 462),
-              List.of(28799))
-          .flatMap(List::stream)
-          .collect(Collectors.toSet());
-
   private static final Set<String> PASSING_LABELS =
       Set.of(
           "TransientTransactionError",
@@ -60,13 +44,13 @@ public final class Failure extends RuntimeException {
 
   /** One with a server's code, which says whether it passes. */
   public static Failure of(ErrorCode code, String message) {
-    return new Failure(code.code(), PASSING.contains(code.code()), message);
+    return new Failure(code.code(), PassingError.isAny(code.code()), message);
   }
 
   static Failure of(String what, Doc error) {
     int code = (int) number(error, "code");
     return new Failure(
-        code, PASSING.contains(code), what + ": " + text(error, "errmsg") + " (" + code + ")");
+        code, PassingError.isAny(code), what + ": " + text(error, "errmsg") + " (" + code + ")");
   }
 
   static Failure of(String what, MongoException thrown) {
@@ -98,7 +82,7 @@ public final class Failure extends RuntimeException {
       reason = "not authorized (13); docs/migrating.md lists the roles that the login needs";
     }
     boolean passes =
-        PASSING.contains(thrown.getCode())
+        PassingError.isAny(thrown.getCode())
             || !Collections.disjoint(PASSING_LABELS, thrown.getErrorLabels());
     return new Failure(thrown.getCode(), passes, what + ": " + reason);
   }
