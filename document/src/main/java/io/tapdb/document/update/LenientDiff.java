@@ -53,7 +53,10 @@ final class LenientDiff {
       Change change = changes.get(field.name());
       if (change == null) {
         after.copy(field);
-      } else if (change.section != 'd' && change.section != 'i') {
+      } else if (change.section == 'd') {
+        // of fields with one name, the update has removed only the first
+        changes.remove(field.name());
+      } else if (change.section != 'i') {
         after.put(field, changed(field.value(), changes.remove(field.name())));
       }
     }

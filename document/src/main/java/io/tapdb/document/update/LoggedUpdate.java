@@ -11,6 +11,8 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * An update as an oplog has it: a whole document, operators (until MongoDB 4.4) or a diff. The
@@ -19,6 +21,30 @@ import java.util.Optional;
  */
 public record LoggedUpdate(Doc logged, UpdateOptions options) implements Update {
   private static final String VERSION = "$v";
+
+  /** What is logged has no filter and no pipeline. */
+  private static final QueryLanguage NO_QUERIES =
+      new QueryLanguage() {
+        @Override
+        public Predicate<Doc> filter(Doc condition) {
+          throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "a logged update has no filter");
+        }
+
+        @Override
+        public UnaryOperator<Doc> pipeline(Value stages) {
+          throw new TapdbException(ErrorCode.FAILED_TO_PARSE, "a logged update has no pipeline");
+        }
+      };
+
+  /**
+   * Applies a logged update outside of a node.
+   *
+   * @throws TapdbException if it is malformed, or no node would store the result
+   */
+  public static Doc apply(Doc old, Doc logged) {
+    return new LoggedUpdate(logged, UpdateOptions.of(NO_QUERIES))
+        .apply(old, UpdateContext.at(0, () -> 0));
+  }
 
   @Override
   public Doc apply(Doc old, UpdateContext usual) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.data;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.update.LoggedUpdate;
 import io.tapdb.tools.migrate.feed.Change;
 import io.tapdb.tools.migrate.side.Key;
 import java.util.ArrayList;
@@ -37,6 +39,24 @@ public final class NetChanges {
       updates.clear();
       isUnknown = false;
     }
+
+    /**
+     * A base that is newer than the updates can give what no node stores; then the origin has to
+     * tell.
+     */
+    void update(Doc base, List<Doc> logged) {
+      try {
+        Doc result = base;
+        for (Doc update : logged) {
+          result = LoggedUpdate.apply(result, update);
+        }
+        document = result;
+        updates.clear();
+      } catch (TapdbException refused) {
+        document = null;
+        isUnknown = true;
+      }
+    }
   }
 
   private final Map<Key, Net> documents = new LinkedHashMap<>();
@@ -64,10 +84,11 @@ public final class NetChanges {
         }
         case UPDATE -> {
           if (net.document != null) {
-            net.document = Deltas.apply(net.document, change.body());
+            net.update(net.document, List.of(change.body()));
           } else {
             net.updates.add(change.body());
-            net.isUnknown |= net.wasDeleted || (mayBeAhead && Deltas.needsExactBase(change.body()));
+            // on a newer document, the $unset of MongoDB 4.4 can leave fields in another order
+            net.isUnknown |= net.wasDeleted || (mayBeAhead && change.body().has("$unset"));
           }
         }
         default -> net.isUnknown = true;
@@ -85,11 +106,7 @@ public final class NetChanges {
     Net net = documents.get(Key.of(document));
     // a collation, or a number of another type, can find an _id that was not asked for
     if (net != null && !net.isUnknown && !net.updates.isEmpty()) {
-      Doc result = document;
-      for (Doc update : net.updates) {
-        result = Deltas.apply(result, update);
-      }
-      net.become(result);
+      net.update(document, net.updates);
     }
   }
 

@@ -30,8 +30,8 @@ class NetChangesTest {
             List.of(
                 change(Change.Kind.DELETE, 3, "{}"),
                 change(Change.Kind.INSERT, 1, "{_id: 1}"),
-                change(Change.Kind.UPDATE, 1, "{diff: {i: {a: 1}}}"),
-                change(Change.Kind.UPDATE, 2, "{diff: {i: {b: 1}}}"),
+                change(Change.Kind.UPDATE, 1, "{$v: 2, diff: {i: {a: 1}}}"),
+                change(Change.Kind.UPDATE, 2, "{$v: 2, diff: {i: {b: 1}}}"),
                 change(Change.Kind.INSERT, 3, "{_id: 3}")),
             false);
     assertThat(net.updated()).hasToString("[2]");
@@ -47,7 +47,8 @@ class NetChangesTest {
 
   @Test
   void aDocumentThatTheTargetLacksIsLeftToTheCopyOrReadAgain() {
-    NetChanges net = new NetChanges(List.of(change(Change.Kind.UPDATE, 1, "{diff: {}}")), true);
+    NetChanges net =
+        new NetChanges(List.of(change(Change.Kind.UPDATE, 1, "{$v: 2, diff: {}}")), true);
     assertThat(net.unknown(false)).isEmpty();
     assertThat(shown(net.writes(true, false))).isEqualTo("[] [] []");
     assertThat(net.unknown(true)).hasToString("[1]");
@@ -60,5 +61,13 @@ class NetChangesTest {
           new NetChanges(List.of(change(Change.Kind.REPLACE, 1, body)), false).writes(false, false);
       assertThat(writes.deletes()).hasSameSizeAs(writes.inserts()).hasSize(1);
     }
+  }
+
+  @Test
+  void aDocumentWhoseUpdateIsNotUnderstoodIsReadAgain() {
+    NetChanges net =
+        new NetChanges(List.of(change(Change.Kind.UPDATE, 1, "{$v: 2, diff: {x: {}}}")), false);
+    net.foundAtTarget(Json.parse("{_id: 1}"));
+    assertThat(net.unknown(false)).hasSize(1);
   }
 }
