@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Shape;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -58,7 +59,7 @@ final class Contents {
     return unknown;
   }
 
-  Effect follow(Change change) {
+  Effect follow(LoggedOperation change) {
     Namespace name = change.subject();
     if (change.kind().equals("dropDatabase")
         || (name.isViewList() && change.kind().equals("drop"))) {
@@ -70,7 +71,8 @@ final class Contents {
     if (change.kind().equals("renameCollection")) {
       // the documents may have been dumped under either name, or not at all
       Value to = change.body().get("to");
-      return isChosen.test(name) || (to.isString() && isChosen.test(Change.split(to.string())))
+      return isChosen.test(name)
+              || (to.isString() && isChosen.test(LoggedOperation.split(to.string())))
           ? Effect.LOST
           : Effect.NONE;
     }
@@ -90,7 +92,7 @@ final class Contents {
   }
 
   /** MongoDB also keeps a view for each time series collection. */
-  private void followView(Namespace name, Change change) {
+  private void followView(Namespace name, LoggedOperation change) {
     Value source = change.body().get("viewOn");
     if ((all.containsKey(name) && !get(name).isView())
         || source.sameBytes(Value.of(name.buckets().collection()))) {
@@ -120,7 +122,7 @@ final class Contents {
     return dropped == null || dropped.isView() ? Effect.NONE : Effect.DROP;
   }
 
-  private Effect alter(Namespace name, Change change) {
+  private Effect alter(Namespace name, LoggedOperation change) {
     Shape present = get(name);
     if (present != null && present.isView() && change.kind().equals("collMod")) {
       put(new Shape(name, changed(present, change, "viewOn", "pipeline")));
@@ -144,7 +146,7 @@ final class Contents {
   }
 
   /** The present options, with those of the named ones that a command sets. */
-  private static Doc changed(Shape present, Change change, String... names) {
+  private static Doc changed(Shape present, LoggedOperation change, String... names) {
     Doc options = present.options();
     for (String name : names) {
       if (change.body().has(name)) {

@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Endpoint;
 import java.util.Map;
 import java.util.UUID;
@@ -64,8 +65,8 @@ final class HeldBuckets implements AutoCloseable {
     };
   }
 
-  void apply(Change change, Consumer<String> refused) {
-    replay.add(change.on(placeOf(change.subject())), refused);
+  void apply(LoggedOperation change, Consumer<String> refused) {
+    replay.add(change, placeOf(change.subject()), refused);
   }
 
   void forget(Namespace series) {

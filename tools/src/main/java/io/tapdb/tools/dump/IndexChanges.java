@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.replica.command.definition.BucketIndexes;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Shape;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ final class IndexChanges {
   private IndexChanges() {}
 
   /** The indexes after a command; null if the command is not known. */
-  static List<Doc> after(Shape collection, Change change) {
+  static List<Doc> after(Shape collection, LoggedOperation change) {
     if (change.body().has("names")) {
       // as TapDB 0.6.0 shows them, without specifications
       return null;

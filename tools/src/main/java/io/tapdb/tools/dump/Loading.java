@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
@@ -38,7 +39,7 @@ public final class Loading implements AutoCloseable {
   private final Inserts inserts;
   private final Replay replay;
   private final HeldBuckets buckets;
-  private final Committed oplog = new Committed(this::follow);
+  private final DumpedOplog oplog = new DumpedOplog(this::follow);
   private final Map<Namespace, Filling> fillings = new ConcurrentHashMap<>();
   private final AtomicLong bytes = new AtomicLong();
   private LongConsumer progress;
@@ -126,7 +127,7 @@ public final class Loading implements AutoCloseable {
     return filling;
   }
 
-  private void follow(Change change) {
+  private void follow(LoggedOperation change) {
     accountsChanged |=
         change.isWrite() && Survey.hasAccounts(change.stream()) && !oplog.isBeforeDump();
     Namespace name = change.subject();
@@ -147,11 +148,11 @@ public final class Loading implements AutoCloseable {
         buckets.forget(name);
         shortfall.done(label(name));
       }
-      case LOST -> lost.accept(change.whyLost());
+      case LOST -> lost.accept(Shortfall.whyLost(change));
     }
   }
 
-  private void write(Change change, Consumer<String> lost) {
+  private void write(LoggedOperation change, Consumer<String> lost) {
     replayed++;
     if (change.stream().isBuckets()) {
       buckets.apply(change, lost);
@@ -163,7 +164,7 @@ public final class Loading implements AutoCloseable {
       buckets.release(name, fillings.get(name).sink());
       inserts.await();
     }
-    replay.add(change.on(to.nameOf(name)), lost);
+    replay.add(change, to.nameOf(name), lost);
   }
 
   /** Whether the oplog changes users or roles, which is not replayed. */

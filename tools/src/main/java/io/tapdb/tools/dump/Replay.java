@@ -6,6 +6,8 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,8 @@ final class Replay {
       @Override
       public void accept(Doc document) {
         add(
-            new Change("i", collection, document, document.get("_id")).on(collection),
+            new LoggedOperation("i", collection, Value.MISSING, document.get("_id"), document),
+            collection,
             why -> outcome.refused(document, new TapdbException(ErrorCode.OPERATION_FAILED, why)));
         outcome.written(1, document.length());
       }
@@ -45,8 +48,13 @@ final class Replay {
     };
   }
 
-  /** Adds a write; {@code refused} learns the reason if it fails. */
-  void add(Doc entry, Consumer<String> refused) {
+  /** Adds a write, for that collection; {@code refused} learns the reason if it fails. */
+  void add(LoggedOperation write, Namespace to, Consumer<String> refused) {
+    Doc key = new DocWriter().put("_id", write.id()).build();
+    DocWriter fields = new DocWriter().put("op", write.kind()).put("ns", to.toString());
+    // with a delete, a shard also logs the shard key
+    fields.put("o", write.kind().equals("d") ? key : write.body());
+    Doc entry = (write.kind().equals("u") ? fields.put("o2", key) : fields).build();
     if (bytes + entry.length() > Inserts.BATCH_BYTES || batch.size() == Inserts.BATCH_DOCUMENTS) {
       flush();
     }

@@ -2,6 +2,7 @@
 package io.tapdb.tools.dump;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,10 @@ public final class Shortfall {
 
   static String quoted(Namespace name) {
     return "\"" + name + "\"";
+  }
+
+  static String whyLost(LoggedOperation command) {
+    return command.body() + " ran during the dump, and cannot be replayed";
   }
 
   /** Says how something would be left if the restore ended now. */

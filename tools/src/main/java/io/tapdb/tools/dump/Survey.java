@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.auth.account.Role;
 import io.tapdb.replica.auth.account.User;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Refusals;
 import io.tapdb.tools.definitions.Rehearsal;
 import io.tapdb.tools.definitions.Selection;
@@ -53,7 +54,7 @@ public final class Survey {
     Contents contents = new Contents(dump.definitions(), selection::has);
     definitions.addAll(contents.all());
     if (dump.isRepeatable()) {
-      try (Committed oplog = new Committed(change -> note(change, contents))) {
+      try (DumpedOplog oplog = new DumpedOplog(change -> note(change, contents))) {
         dump.read(
             stream ->
                 stream.equals(Dump.OPLOG)
@@ -69,10 +70,10 @@ public final class Survey {
     bytes.addAndGet(document.length());
   }
 
-  private void note(Change change, Contents contents) {
+  private void note(LoggedOperation change, Contents contents) {
     switch (contents.follow(change)) {
       case CREATE -> definitions.add(contents.get(change.subject()));
-      case LOST -> unreplayable.add(change.whyLost());
+      case LOST -> unreplayable.add(Shortfall.whyLost(change));
       case WRITE -> {
         if (change.stream().isBuckets()) {
           changedBuckets.set(bit(change.id()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Shape;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,30 +50,38 @@ class ContentsTest {
             List.of(listed.withIndexes(List.of(Json.parse("{name: 'a'}")))),
             name -> !name.collection().equals("other"));
 
-    assertThat(contents.follow(Change.of(command(0, body)))).isEqualTo(effect);
+    assertThat(contents.follow(LoggedOperation.of(command(0, body)))).isEqualTo(effect);
     assertThat(contents.get(listed.name()).indexes())
         .hasToString(Json.parse("{i: [" + indexes + "]}").get("i").doc().documents().toString());
   }
 
-  private static Doc part(int transaction, int id, String flag) {
-    return command(
-        transaction,
+  /** The entry at that second, which follows the one at another in its transaction. */
+  private static Doc step(int second, int after, String command) {
+    return Json.parse(
+        "{ts: Timestamp(%d, 0), prevOpTime: {ts: Timestamp(%d, 0)}, op: 'c', ns: 'admin.$cmd', o: %s}"
+            .formatted(second, after, command));
+  }
+
+  private static Doc part(int second, int after, int id, String flag) {
+    return step(
+        second,
+        after,
         "{applyOps: [{op: 'i', ns: 'd.c', o: {_id: " + id + "}}], " + flag + ": true}");
   }
 
   @Test
   void transactionsCountWhenTheyCommit() throws IOException {
     List<Integer> ids = new ArrayList<>();
-    try (Committed oplog = new Committed(change -> ids.add(change.id().int32()))) {
+    try (DumpedOplog oplog = new DumpedOplog(change -> ids.add(change.id().int32()))) {
       List.of(
-              part(1, 10, "partialTxn"),
-              part(2, 20, "partialTxn"),
-              part(1, 11, "prepare"),
-              part(3, 30, "prepare"),
-              part(4, 40, "partialTxn"),
-              part(2, 21, "count"),
-              command(3, "{abortTransaction: 1}"),
-              command(1, "{commitTransaction: 1}"))
+              part(1, 0, 10, "partialTxn"),
+              part(2, 0, 20, "partialTxn"),
+              part(3, 1, 11, "prepare"),
+              part(4, 0, 30, "prepare"),
+              part(5, 0, 40, "partialTxn"),
+              part(6, 2, 21, "count"),
+              step(7, 4, "{abortTransaction: 1}"),
+              step(8, 3, "{commitTransaction: 1}"))
           .forEach(oplog::accept);
     }
 

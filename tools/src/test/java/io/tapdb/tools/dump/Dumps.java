@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,7 +34,8 @@ final class Dumps {
 
   Dumps with(String name, String metadata, String... documents) {
     parts.add(
-        new Part(Change.split(name), metadata, Stream.of(documents).map(Json::parse).toList()));
+        new Part(
+            LoggedOperation.split(name), metadata, Stream.of(documents).map(Json::parse).toList()));
     return this;
   }
 

@@ -8,12 +8,9 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Targets;
-import io.tapdb.replica.data.ShownCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -99,12 +96,13 @@ final class EntryParser {
           ErrorCode.ILLEGAL_OPERATION,
           "'op' and 'ns' of an entry must be strings that are not empty");
     }
-    Doc object = document(entry, "o");
+    requireDocument(entry, "o");
+    LoggedOperation read = LoggedOperation.of(entry);
     switch (op.string()) {
-      case "i" -> addWrite(entry, Entry.Kind.INSERT, "o");
-      case "u" -> addWrite(entry, Entry.Kind.UPDATE, "o2");
-      case "d" -> addWrite(entry, Entry.Kind.DELETE, "o");
-      case "c" -> addCommand(entry, name.string().split("\\.", 2)[0], object);
+      case "i" -> addWrite(entry, read, Entry.Kind.INSERT, "o");
+      case "u" -> addWrite(entry, read, Entry.Kind.UPDATE, "o2");
+      case "d" -> addWrite(entry, read, Entry.Kind.DELETE, "o");
+      case "c" -> addCommand(entry, LoggedOperation.split(name.string()).database(), read.body());
       case "n" -> {}
       default ->
           throw new TapdbException(
@@ -112,15 +110,15 @@ final class EntryParser {
     }
   }
 
-  private void addWrite(Doc entry, Entry.Kind kind, String withId) {
+  private void addWrite(Doc entry, LoggedOperation read, Entry.Kind kind, String withId) {
     Namespace target = Namespace.parse(entry.get("ns").string());
-    Value id = document(entry, withId).get("_id");
-    if (id.isMissing()) {
+    requireDocument(entry, withId);
+    if (!entry.get(withId).doc().has("_id")) {
       throw new TapdbException(
           ErrorCode.NO_SUCH_KEY, "'" + withId + "' of an entry for " + target + " has no _id");
     }
     boolean inserts = upserts || kind == Entry.Kind.INSERT || entry.get("b").sameBytes(Value.TRUE);
-    entries.add(new Entry(place, kind, target, uuid(entry), id, document(entry, "o"), inserts));
+    entries.add(new Entry(place, kind, target, uuid(entry), read.id(), read.body(), inserts));
   }
 
   private void addCommand(Doc entry, String database, Doc command) {
@@ -137,26 +135,7 @@ final class EntryParser {
           case "renameCollection" -> Namespace.parse(arguments.requiredString(name));
           default -> Targets.collection(database, arguments);
         };
-    entries.add(
-        new Entry(
-            place,
-            kind,
-            target,
-            uuid(entry),
-            Value.MISSING,
-            withOwnOptions(command, entry.get("o2")),
-            false));
-  }
-
-  /** Links stay out: the entries that follow have what they wrote. */
-  private static Doc withOwnOptions(Doc command, Value about) {
-    Value own = about.isDocument() ? about.doc().get(ShownCommands.OWN_OPTIONS) : Value.MISSING;
-    return own.isDocument()
-        ? new DocWriter()
-            .copyAll(command)
-            .copyAllBut(own.doc(), LinkOptions.MIRROR, LinkOptions.SOURCES, LinkOptions.WRITABLE)
-            .build()
-        : command;
+    entries.add(new Entry(place, kind, target, uuid(entry), Value.MISSING, command, false));
   }
 
   private static Entry.Kind kind(String command) {
@@ -176,7 +155,7 @@ final class EntryParser {
     };
   }
 
-  private static Doc document(Doc entry, String field) {
+  private static void requireDocument(Doc entry, String field) {
     Value value = entry.get(field);
     if (value.isMissing()) {
       throw new TapdbException(
@@ -185,7 +164,6 @@ final class EntryParser {
     if (!value.isDocument()) {
       throw wrongType(field, value, "object");
     }
-    return value.doc();
   }
 
   private static UUID uuid(Doc entry) {

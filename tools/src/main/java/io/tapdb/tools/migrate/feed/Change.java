@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.feed;
 
+import static io.tapdb.tools.migrate.side.Bsons.text;
+
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Scope;
 import java.util.List;
@@ -36,6 +39,36 @@ public record Change(long time, Kind kind, Namespace name, Value uuid, Value id,
 
   static Change ofDefinition(long time, Kind kind, Namespace name, Value uuid) {
     return new Change(time, kind, name, uuid, Value.MISSING, Doc.EMPTY);
+  }
+
+  /** What an operation of the oplog, committed at that time, means to a move. */
+  static List<Change> of(long time, LoggedOperation logged, Scope scope) {
+    Namespace name = logged.stream().withoutBuckets();
+    Value uuid = logged.uuid();
+    Doc body = logged.body();
+    if (name.isViewList()) {
+      return List.of(
+          ofDefinition(time, Kind.DEFINE, new Namespace(name.database(), ""), Value.MISSING));
+    }
+    return switch (logged.kind()) {
+      case "i" -> List.of(new Change(time, Kind.INSERT, name, uuid, logged.id(), body));
+      case "d" -> List.of(new Change(time, Kind.DELETE, name, uuid, logged.id(), Doc.EMPTY));
+      case "u" ->
+          List.of(
+              new Change(
+                  time,
+                  body.has("_id") ? Kind.REPLACE : Kind.UPDATE,
+                  name,
+                  uuid,
+                  logged.id(),
+                  body));
+      case "create" -> List.of(ofDefinition(time, Kind.CREATE, name, uuid));
+      case "renameCollection" ->
+          ofRename(
+              time, name, LoggedOperation.split(text(body, "to")).withoutBuckets(), uuid, scope);
+      case "startIndexBuild", "dbCheck" -> List.of();
+      default -> List.of(ofDefinition(time, Kind.DEFINE, name, Value.MISSING));
+    };
   }
 
   /** What a rename means to a move, which knows collections by database and UUID. */

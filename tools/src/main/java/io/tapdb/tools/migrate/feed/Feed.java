@@ -12,6 +12,7 @@ import io.tapdb.tools.migrate.side.Cursor;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.oplog.Committed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -109,7 +110,7 @@ public final class Feed implements AutoCloseable {
   }
 
   private void readOplog(long after) {
-    OplogEntries entries = new OplogEntries(scope, this::entryAt, this::add);
+    Committed committed = new Committed(this::entryAt);
     Doc find =
         doc(
             "find",
@@ -128,7 +129,12 @@ public final class Feed implements AutoCloseable {
         throw lost();
       }
       while (!isClosed) {
-        batch.stream().filter(entry -> number(entry, "ts") > after).forEach(entries::read);
+        for (Doc entry : batch) {
+          long time = number(entry, "ts");
+          if (time > after) {
+            committed.read(entry, each -> Change.of(time, each, scope).forEach(this::add));
+          }
+        }
         if (!batch.isEmpty()) {
           batcher.reach(number(batch.getLast(), "ts"));
         }

@@ -8,6 +8,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Selection;
 import io.tapdb.tools.migrate.catalog.Scope;
 import java.util.ArrayList;
@@ -50,37 +51,26 @@ class BatchesTest {
   }
 
   private static List<String> read(String entries) {
-    List<Doc> log = entries.lines().map(Json::parse).toList();
-    List<Change> changes = new ArrayList<>();
-    log.forEach(
-        new OplogEntries(
-                new Scope(Selection.ALL), time -> log.get(time.intValue() - 1), changes::add)
-            ::read);
-    return changes.stream()
+    return entries
+        .lines()
+        .map(Json::parse)
+        .flatMap(
+            each ->
+                Change.of(
+                    each.get("ts").int32(), LoggedOperation.of(each), new Scope(Selection.ALL))
+                    .stream())
         .map(each -> each.time() + " " + each.kind() + " " + each.name())
         .toList();
-  }
-
-  @Test
-  void aTransactionOfSeveralEntriesCountsWhenItCommits() {
-    String log =
-        """
-        {ts: 1, op: 'c', o: {applyOps: [{op: 'i', ns: 'd.a', o: {_id: 1}}], partialTxn: true}}
-        {ts: 2, op: 'c', o: {applyOps: [{op: 'i', ns: 'd.x', o: {_id: 1}}], prepare: true}}
-        {ts: 3, op: 'u', ns: 'd.system.buckets.b', o: {diff: {}}, o2: {_id: 1}}
-        {ts: 4, op: 'c', o: {applyOps: [{op: 'd', ns: 'd.c', o: {_id: 1}}], count: 2}, prevOpTime: {ts: 1}}
-        {ts: 5, op: 'c', o: {abortTransaction: 1}, prevOpTime: {ts: 2}}
-        """;
-    assertThat(read(log)).containsExactly("3 UPDATE d.b", "4 INSERT d.a", "4 DELETE d.c");
   }
 
   @Test
   void aCollectionThatComesFromOutOfSightIsCopied() {
     String log =
         """
-        {ts: 1, op: 'c', ui: 1, o: {renameCollection: 'd.a', to: 'd.b'}}
-        {ts: 2, op: 'c', ui: 1, o: {renameCollection: 'd.tmp.agg_out.1', to: 'd.c'}}
+        {ts: 1, op: 'c', ns: 'd.$cmd', ui: 1, o: {renameCollection: 'd.a', to: 'd.b'}}
+        {ts: 2, op: 'c', ns: 'd.$cmd', ui: 1, o: {renameCollection: 'd.tmp.agg_out.1', to: 'd.c'}}
+        {ts: 3, op: 'u', ns: 'd.system.buckets.b', o: {diff: {}}, o2: {_id: 1}}
         """;
-    assertThat(read(log)).contains("1 DEFINE d.b", "2 RESET d.c");
+    assertThat(read(log)).contains("1 DEFINE d.b", "2 RESET d.c", "3 UPDATE d.b");
   }
 }
