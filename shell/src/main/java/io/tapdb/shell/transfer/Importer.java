@@ -9,17 +9,15 @@ import io.tapdb.driver.TapOptions;
 import io.tapdb.driver.TapWriteConcernException;
 import io.tapdb.driver.TapWriteException;
 import io.tapdb.driver.TapWriteResult;
+import io.tapdb.shell.load.Batches;
+import io.tapdb.shell.load.Senders;
 import io.tapdb.shell.transfer.DocumentSource.Entry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.bson.BsonDocument;
 import org.bson.BsonObjectId;
@@ -33,8 +31,7 @@ import org.bson.BsonValue;
 final class Importer {
   private static final int BATCH_DOCUMENTS = 1000;
   private static final int BATCH_BYTES = 4 << 20;
-  private static final int SECONDS_TO_END = 10;
-  private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+  private static final Duration TIME_TO_END = Duration.ofSeconds(10);
   private static final TapOptions UPSERT = new TapOptions().upsert(true);
 
   /** The codes BadValue, FailedToParse, Overflow, InvalidBSON and BSONObjectTooLarge. */
@@ -52,10 +49,10 @@ final class Importer {
   private final Mode mode;
   private final boolean stopOnError;
   private final Rejections rejections;
-  private final Semaphore free = new Semaphore(1);
+  private final Senders senders = new Senders(1);
+  private final Senders.Lane lane = senders.lane();
   private final AtomicLong imported = new AtomicLong();
   private final AtomicLong inFlight = new AtomicLong();
-  private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean ended;
   private volatile boolean complete;
   private boolean hasRead;
@@ -78,16 +75,11 @@ final class Importer {
    * @throws TapException if the server cannot continue
    */
   long run(DocumentSource source, LongConsumer progress) throws IOException, InterruptedException {
-    try {
+    try (senders) {
       sendAll(source, progress);
-    } finally {
-      awaitAll();
     }
     progress.accept(imported.get());
-    Throwable failed = failure.get();
-    if (failed != null) {
-      throw failed instanceof TapException known ? known : new CompletionException(failed);
-    }
+    senders.check();
     return imported.get();
   }
 
@@ -114,80 +106,60 @@ final class Importer {
   /** Stops sending, and waits briefly for the outstanding reply. */
   void end() throws InterruptedException {
     ended = true;
-    if (free.tryAcquire(SECONDS_TO_END, TimeUnit.SECONDS)) {
-      free.release();
-    }
+    senders.awaitAtMost(TIME_TO_END);
   }
 
   private void sendAll(DocumentSource source, LongConsumer progress)
       throws IOException, InterruptedException {
-    Batch batch = new Batch();
+    Batches<Entry> batches =
+        new Batches<>(
+            BATCH_DOCUMENTS,
+            BATCH_BYTES,
+            (batch, bytes) -> {
+              lane.add(1, () -> store(batch));
+              progress.accept(imported.get());
+            });
     try {
       while (goesOn()) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
         Entry entry = source.next();
         if (entry == null) {
           complete = true;
           break;
         }
-        if (entry.document() == null) {
-          if (stopOnError) {
-            send(batch);
-            batch = new Batch();
-            awaitAll();
-          }
-          if (goesOn()) {
-            rejections.add(entry.line(), entry.problem());
-          }
+        if (entry.document() != null) {
+          hasRead = true;
+          batches.add(entry, entry.bytes());
           continue;
         }
-        hasRead = true;
-        batch.add(entry);
-        if (batch.isFull()) {
-          send(batch);
-          batch = new Batch();
-          progress.accept(imported.get());
+        if (stopOnError) {
+          batches.flush();
+          senders.await();
+        }
+        if (goesOn()) {
+          rejections.add(entry.line(), entry.problem());
         }
       }
     } finally {
       // the documents before the point where the file breaks off are good
-      send(batch);
+      batches.flush();
     }
   }
 
   private boolean goesOn() {
-    return !ended && failure.get() == null && !(stopOnError && rejections.count() > 0);
-  }
-
-  private void awaitAll() throws InterruptedException {
-    free.acquire();
-    free.release();
-  }
-
-  private void send(Batch batch) throws InterruptedException {
-    if (batch.entries.isEmpty()) {
-      return;
-    }
-    free.acquire();
-    if (!goesOn()) {
-      free.release();
-      return;
-    }
-    var unused =
-        DONE.thenCompose(nothing -> store(batch.entries))
-            .whenComplete(
-                (nothing, failed) -> {
-                  if (failed != null) {
-                    failure.compareAndSet(null, causeOf(failed));
-                  }
-                  free.release();
-                });
+    return !ended && !senders.hasFailed() && !(stopOnError && rejections.count() > 0);
   }
 
   /**
    * Stores documents. If one of them makes the whole command fail, the others are stored without
    * it.
    */
-  private CompletableFuture<Void> store(List<Entry> entries) {
+  private void store(List<Entry> entries) {
+    if (!goesOn()) {
+      return;
+    }
     TapBulk<BsonDocument> bulk = target.bulk().options(new TapOptions().ordered(stopOnError));
     List<Entry> sent = new ArrayList<>(entries.size());
     for (Entry entry : entries) {
@@ -201,14 +173,9 @@ final class Importer {
         }
       }
     }
-    if (sent.isEmpty()) {
-      return DONE;
+    if (!sent.isEmpty()) {
+      send(bulk, sent);
     }
-    inFlight.addAndGet(sent.size());
-    // not on the thread that receives replies, because this may send further commands
-    return bulk.runAsync()
-        .handleAsync((result, failed) -> new Outcome(result, causeOf(failed)))
-        .thenCompose(outcome -> account(sent, outcome.result(), outcome.failed()));
   }
 
   private void add(TapBulk<BsonDocument> bulk, BsonDocument document) {
@@ -221,82 +188,58 @@ final class Importer {
         new BsonDocument("_id", id == null ? new BsonObjectId() : id), document, UPSERT);
   }
 
-  private static Throwable causeOf(Throwable failed) {
-    return failed instanceof CompletionException ? failed.getCause() : failed;
-  }
-
-  private CompletableFuture<Void> account(
-      List<Entry> sent, TapWriteResult result, Throwable failed) {
-    boolean answered =
-        failed instanceof TapCommandException && !(failed instanceof TapWriteConcernException);
-    if (failed == null || answered) {
-      inFlight.addAndGet(-sent.size());
-    }
-    if (failed == null) {
+  private void send(TapBulk<BsonDocument> bulk, List<Entry> sent) {
+    inFlight.set(sent.size());
+    try {
+      TapWriteResult result = bulk.run();
+      inFlight.set(0);
       count(result);
-    } else if (failed instanceof TapWriteException some) {
-      count(some.result());
-      for (TapWriteException.WriteError error : some.writeErrors()) {
-        rejections.add(sent.get(error.index()).line(), error.message());
+    } catch (TapCommandException refused) {
+      if (!(refused instanceof TapWriteConcernException)) {
+        inFlight.set(0);
       }
-    } else if (failed instanceof TapCommandException refused
-        && OF_ONE_DOCUMENT.contains(refused.code())) {
-      return storeWithout(sent, refused);
-    } else {
-      failure.compareAndSet(null, failed);
+      if (refused instanceof TapWriteException some) {
+        count(some.result());
+        for (TapWriteException.WriteError error : some.writeErrors()) {
+          rejections.add(sent.get(error.index()).line(), error.message());
+        }
+      } else if (OF_ONE_DOCUMENT.contains(refused.code())) {
+        storeWithout(sent, refused);
+      } else {
+        throw refused;
+      }
     }
-    return DONE;
   }
 
   /** Finds the document that makes the command fail by bisection, and stores the others. */
-  private CompletableFuture<Void> storeWithout(List<Entry> sent, TapCommandException refused) {
+  private void storeWithout(List<Entry> sent, TapCommandException refused) {
     if (sent.size() == 1) {
       rejections.add(sent.getFirst().line(), refused.errmsg());
-      return DONE;
+      return;
     }
-    int half = sent.size() / 2;
-    return refusesAnything(refused)
-        .thenAccept(anything -> failure.compareAndSet(null, anything ? refused : null))
-        .thenCompose(nothing -> goesOn() ? store(sent.subList(0, half)) : DONE)
-        .thenCompose(nothing -> goesOn() ? store(sent.subList(half, sent.size())) : DONE);
+    if (refusesAnything(refused)) {
+      throw refused;
+    }
+    store(sent.subList(0, sent.size() / 2));
+    store(sent.subList(sent.size() / 2, sent.size()));
   }
 
   /**
    * Whether a command without documents fails in the same way, so that the documents are not the
    * reason.
    */
-  private CompletableFuture<Boolean> refusesAnything(TapCommandException refused) {
+  private boolean refusesAnything(TapCommandException refused) {
     BsonDocument nobody = new BsonDocument("_id", new BsonObjectId());
-    return target
-        .bulk()
-        .replaceOne(nobody, new BsonDocument())
-        .runAsync()
-        .handleAsync(
-            (result, failed) ->
-                causeOf(failed) instanceof TapCommandException again
-                    && again.code() == refused.code()
-                    && again.errmsg().equals(refused.errmsg()));
+    try {
+      var unused = target.bulk().replaceOne(nobody, new BsonDocument()).run();
+      return false;
+    } catch (TapCommandException again) {
+      return again.code() == refused.code() && again.errmsg().equals(refused.errmsg());
+    }
   }
 
   private void count(TapWriteResult result) {
     imported.addAndGet(
         result.insertedCount() + result.matchedCount() + result.upsertedIds().size());
-  }
-
-  /** The outcome of a command: either a result or a failure. */
-  private record Outcome(TapWriteResult result, Throwable failed) {}
-
-  private static final class Batch {
-    private final List<Entry> entries = new ArrayList<>();
-    private long bytes;
-
-    void add(Entry entry) {
-      entries.add(entry);
-      bytes += entry.bytes();
-    }
-
-    boolean isFull() {
-      return entries.size() >= BATCH_DOCUMENTS || bytes >= BATCH_BYTES;
-    }
   }
 }

@@ -6,18 +6,15 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.shell.load.Batches;
+import io.tapdb.shell.load.Senders;
 import io.tapdb.tools.definitions.Endpoint;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Writes documents in batches while the next are read: those of one collection in their order, and
@@ -36,9 +33,7 @@ final class Inserts implements AutoCloseable {
 
   private final Endpoint target;
   private final boolean isSet;
-  private final ExecutorService threads = Parallel.threads();
-  private final Semaphore room = new Semaphore(WAITING_BYTES, true);
-  private final AtomicReference<Throwable> failure = new AtomicReference<>();
+  private final Senders senders = new Senders(WAITING_BYTES);
   private final Map<Thread, Value> sessions = new ConcurrentHashMap<>();
   private final AtomicLong numbers = new AtomicLong();
 
@@ -59,23 +54,40 @@ final class Inserts implements AutoCloseable {
 
   /** Takes the documents for a collection. */
   Dump.Sink into(Namespace collection, Outcome outcome) {
-    return new Batches(collection, outcome);
+    Senders.Lane lane = senders.lane();
+    Batches<Doc> batches =
+        new Batches<>(
+            BATCH_DOCUMENTS,
+            BATCH_BYTES,
+            (batch, bytes) -> {
+              check();
+              lane.add(
+                  bytes + batch.size() * OVERHEAD_BYTES,
+                  () -> send(collection, batch, bytes, outcome));
+            });
+    return new Dump.Sink() {
+      @Override
+      public void accept(Doc document) {
+        batches.add(document, document.length());
+      }
+
+      @Override
+      public void end() {
+        batches.flush();
+        check();
+        lane.add(OVERHEAD_BYTES, outcome::ended);
+      }
+    };
   }
 
   /** Throws the failure of a batch as a whole, if there has been one. */
   void check() {
-    Parallel.rethrow(failure.get());
+    senders.check();
   }
 
   /** Waits until all batches are written. */
   void await() {
-    drain();
-    check();
-  }
-
-  private void drain() {
-    room.acquireUninterruptibly(WAITING_BYTES);
-    room.release(WAITING_BYTES);
+    senders.await();
   }
 
   private Value session() {
@@ -93,85 +105,26 @@ final class Inserts implements AutoCloseable {
         });
   }
 
-  private final class Batches implements Dump.Sink {
-    private final Namespace collection;
-    private final Outcome outcome;
-    private final List<Doc> batch = new ArrayList<>();
-    private int bytes;
-    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-
-    Batches(Namespace collection, Outcome outcome) {
-      this.collection = collection;
-      this.outcome = outcome;
+  private void send(Namespace collection, List<Doc> documents, int size, Outcome outcome) {
+    DocWriter command = new DocWriter(size + (documents.size() + 8) * OVERHEAD_BYTES);
+    command
+        .put("insert", collection.collection())
+        .putDocs("documents", documents)
+        .put("ordered", false)
+        .put("bypassDocumentValidation", true)
+        .put("bypassEmptyTsReplacement", true);
+    if (isSet) {
+      command.open("lsid").put("id", session()).close().put("txnNumber", numbers.incrementAndGet());
     }
-
-    @Override
-    public void accept(Doc document) {
-      if (bytes + document.length() > BATCH_BYTES) {
-        flush();
-      }
-      batch.add(document);
-      bytes += document.length();
-      if (bytes >= BATCH_BYTES || batch.size() == BATCH_DOCUMENTS) {
-        flush();
-      }
-    }
-
-    @Override
-    public void end() {
-      flush();
-      enqueue(OVERHEAD_BYTES, outcome::ended);
-    }
-
-    private void flush() {
-      if (!batch.isEmpty()) {
-        List<Doc> documents = List.copyOf(batch);
-        int size = bytes;
-        batch.clear();
-        bytes = 0;
-        enqueue(size + documents.size() * OVERHEAD_BYTES, () -> send(documents, size));
-      }
-    }
-
-    private void enqueue(int weight, Runnable step) {
-      check();
-      room.acquireUninterruptibly(weight);
-      last =
-          last.thenRunAsync(
-              () -> {
-                Parallel.attempt(step, Runnable::run, failure);
-                room.release(weight);
-              },
-              threads);
-    }
-
-    private void send(List<Doc> documents, int size) {
-      DocWriter command = new DocWriter(size + (documents.size() + 8) * OVERHEAD_BYTES);
-
-      command.put("insert", collection.collection()).putDocs("documents", documents);
-
-      command
-          .put("ordered", false)
-          .put("bypassDocumentValidation", true)
-          .put("bypassEmptyTsReplacement", true);
-      if (isSet) {
-        command
-            .open("lsid")
-            .put("id", session())
-            .close()
-            .put("txnNumber", numbers.incrementAndGet());
-      }
-      Doc reply = target.run(collection.database(), Destination.durable(command));
-      List<Doc> errors = Endpoint.documents(reply.get("writeErrors"));
-      errors.forEach(
-          each -> outcome.refused(documents.get(each.get("index").int32()), Endpoint.error(each)));
-      outcome.written(documents.size() - errors.size(), size);
-    }
+    Doc reply = target.run(collection.database(), Destination.durable(command));
+    List<Doc> errors = Endpoint.documents(reply.get("writeErrors"));
+    errors.forEach(
+        each -> outcome.refused(documents.get(each.get("index").int32()), Endpoint.error(each)));
+    outcome.written(documents.size() - errors.size(), size);
   }
 
   @Override
   public void close() {
-    drain();
-    threads.close();
+    senders.close();
   }
 }

@@ -8,21 +8,19 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.command.replay.LoggedOperation;
+import io.tapdb.shell.load.Batches;
 import io.tapdb.tools.definitions.Endpoint;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Sends writes in batches of {@code applyOps}, which may be repeated. */
 final class Replay {
-
   private record Write(Doc entry, Consumer<String> refused) {}
 
   private final Endpoint target;
-
-  private final List<Write> batch = new ArrayList<>();
-  private int bytes;
+  private final Batches<Write> batches =
+      new Batches<>(Inserts.BATCH_DOCUMENTS, Inserts.BATCH_BYTES, (batch, bytes) -> apply(batch));
 
   Replay(Endpoint target) {
     this.target = target;
@@ -55,21 +53,19 @@ final class Replay {
     // with a delete, a shard also logs the shard key
     fields.put("o", write.kind().equals("d") ? key : write.body());
     Doc entry = (write.kind().equals("u") ? fields.put("o2", key) : fields).build();
-    if (bytes + entry.length() > Inserts.BATCH_BYTES || batch.size() == Inserts.BATCH_DOCUMENTS) {
-      flush();
-    }
-    batch.add(new Write(entry, refused));
-    bytes += entry.length();
+    batches.add(new Write(entry, refused), entry.length());
   }
 
   void flush() {
-    if (!batch.isEmpty() && send(batch).isPresent()) {
+    batches.flush();
+  }
+
+  private void apply(List<Write> batch) {
+    if (send(batch).isPresent()) {
       for (Write each : batch) {
         send(List.of(each)).ifPresent(each.refused());
       }
     }
-    batch.clear();
-    bytes = 0;
   }
 
   private Optional<String> send(List<Write> writes) {

@@ -19,8 +19,10 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.shell.load.Batches;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.bson.ByteBuf;
 import org.bson.RawBsonDocument;
@@ -147,25 +149,19 @@ public final class Session implements AutoCloseable {
   private long send(
       String database, Doc head, String field, List<Doc> statements, ErrorCode... harmless) {
     Doc options = doc("ordered", false, "writeConcern", concern());
-    long written = 0;
-    int from = 0;
-    while (from < statements.size()) {
-      int to = from + 1;
-      int bytes = statements.get(from).length();
-      while (to < statements.size()
-          && to - from < STATEMENTS
-          && bytes + statements.get(to).length() <= COMMAND_BYTES) {
-        bytes += statements.get(to++).length();
-      }
-      DocWriter command =
-          new DocWriter(bytes + 8 * (to - from) + 1024)
-              .copyAll(head)
-              .copyAll(options)
-              .putDocs(field, statements.subList(from, to));
-      written += number(run(database, command.build(), harmless), "n");
-      from = to;
-    }
-    return written;
+    AtomicLong written = new AtomicLong();
+    Batches<Doc> batches =
+        new Batches<>(
+            STATEMENTS,
+            COMMAND_BYTES,
+            (batch, bytes) -> {
+              DocWriter command = new DocWriter(bytes + 8 * batch.size() + 1024);
+              command.copyAll(head).copyAll(options).putDocs(field, batch);
+              written.addAndGet(number(run(database, command.build(), harmless), "n"));
+            });
+    statements.forEach(each -> batches.add(each, each.length()));
+    batches.flush();
+    return written.get();
   }
 
   /** Commits the writes of some work together, on a majority. It is not tried again. */
