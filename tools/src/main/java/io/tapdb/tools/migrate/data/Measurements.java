@@ -9,20 +9,21 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
+import io.tapdb.tools.migrate.side.Side;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
- * Compares and copies a time series. Measurements have no key, so a slice, which is what a filter
- * matches, is compared as a whole and only the difference is written. That can be repeated safely.
+ * Compares and copies a time series. Measurements have no key, so a slice is compared as a whole
+ * and only the difference is written. That can be repeated safely.
  */
 public final class Measurements {
   private static final int RANGE_MEASUREMENTS = 50_000;
@@ -61,6 +62,7 @@ public final class Measurements {
     return Range.cutAt(
         IntStream.range(1, sample.size() / step)
             .mapToObj(i -> sample.get(step * i).get("_id").detached())
+            .filter(time -> time.int64() >= Slice.EARLIEST && time.int64() < Slice.LATEST)
             .toList());
   }
 
@@ -69,72 +71,84 @@ public final class Measurements {
    *
    * @param inserted is told of each batch
    */
-  public void carry(Doc slice, Consumer<List<Doc>> inserted) {
-    List<Doc> any = new ArrayList<>();
-    pair.readTarget(doc("filter", slice, "limit", 1), any::add);
-    if (any.isEmpty()) {
+  public void carry(Slice slice, Consumer<List<Doc>> inserted) {
+    if (isNew(slice)) {
       insert(slice, each -> true, inserted);
       return;
     }
     Deque<Share> shares = new ArrayDeque<>(List.of(new Share(0, 1)));
     while (!shares.isEmpty()) {
-      Share share = shares.pop();
       List<Doc> extra = new ArrayList<>();
       Tally missing =
           subtract(
               slice,
-              share,
+              shares.pop(),
               shares,
               each -> {
                 if (extra.size() < MAX_DELETES) {
-                  Doc id = each.has("_id") ? doc("$eq", each.get("_id")) : doc("$exists", false);
-                  extra.add(
-                      doc(
-                          "$and",
-                          List.of(
-                              doc(timeField, each.get(timeField), "_id", id), sameSeries(each))));
+                  extra.add(filterFor(each));
                 }
               });
-      if (!extra.isEmpty()) {
-        delete(extra);
-        // that may have hit their twins too, in any share
+      if (!extra.isEmpty() && (delete(extra) != extra.size() || extra.size() == MAX_DELETES)) {
+        // more are left, or it has hit their twins too, in any share
         shares.clear();
         shares.add(new Share(0, 1));
-      } else if (missing.rest().getCount() > 0) {
-        insert(slice, each -> missing.strike(print(each)), inserted);
+      } else if (missing.rest().findAny().isPresent()) {
+        insert(slice, each -> missing.strikeExactly(print(each)), inserted);
       }
     }
   }
 
-  private Doc sameSeries(Doc measurement) {
-    Value meta = measurement.get(metaField);
-    return metaField.isEmpty()
-        ? Doc.EMPTY
-        : doc(metaField, meta.isMissing() ? doc("$exists", false) : doc("$eq", meta));
+  /** Whether a quick look shows that the target has nothing of a slice. */
+  private boolean isNew(Slice slice) {
+    if (slice.filters().size() > 1 || slice.filters().getFirst().has("_id")) {
+      return false;
+    }
+    List<Doc> any = new ArrayList<>();
+    pair.readTarget(Bsons.with(request(slice, pair.target()), "limit", 1), any::add);
+    return any.isEmpty();
+  }
+
+  /** The filter for a measurement of the target, and those of the same series, time and id. */
+  private Doc filterFor(Doc measurement) {
+    long time = number(measurement, timeField);
+    Doc filter = doc(timeField, Slice.between(time, time));
+    for (String field : metaField.isEmpty() ? List.of("_id") : List.of("_id", metaField)) {
+      Value value = measurement.get(field);
+      if (Slice.canName(value)) {
+        filter =
+            Bsons.with(
+                filter, field, value.isMissing() ? doc("$exists", false) : doc("$eq", value));
+      }
+    }
+    return Slice.exact(filter, pair.shape(), pair.target().server());
   }
 
   /**
    * Compares a slice.
    *
    * @param count is raised for each measurement of the origin
-   * @return the slice of the span of time in which measurements differ
+   * @return a slice of the times at which measurements differ
    */
-  public Optional<Doc> compare(Doc slice, AtomicLong count) {
-    LongSummaryStatistics times = new LongSummaryStatistics();
+  public Optional<Slice> compare(Slice slice, AtomicLong count) {
+    LongStream.Builder times = LongStream.builder();
     Deque<Share> shares = new ArrayDeque<>(List.of(new Share(0, 1)));
     while (!shares.isEmpty()) {
       Tally missing =
           subtract(slice, shares.pop(), shares, each -> times.accept(number(each, timeField)));
-      times.combine(missing.rest());
+      missing.rest().forEach(times);
       count.addAndGet(missing.added());
     }
-    return times.getCount() == 0
-        ? Optional.empty()
-        : Optional.of(
-            Bsons.with(
-                slice.without(timeField),
-                timeField,
-                Slices.between(times.getMin(), times.getMax())));
+    long[] sorted = times.build().sorted().distinct().toArray();
+    return sorted.length == 0 ? Optional.empty() : Optional.of(Slice.around(timeField, sorted));
+  }
+
+  private Doc request(Slice slice, Side side) {
+    return slice.request(pair.shape(), side.server());
+  }
+
+  void readTarget(Slice slice, Consumer<Doc> reader) {
+    pair.readTarget(request(slice, pair.target()), reader);
   }
 
   /** The measurements whose checksums leave a remainder. */
@@ -147,11 +161,11 @@ public final class Measurements {
   /**
    * What only the origin has of a share; nothing if the slice is too large and is divided instead.
    */
-  private Tally subtract(Doc slice, Share share, Deque<Share> later, Consumer<Doc> extra) {
+  private Tally subtract(Slice slice, Share share, Deque<Share> later, Consumer<Doc> extra) {
     Tally tally = new Tally();
     AtomicLong count = new AtomicLong();
     pair.readOrigin(
-        Pair.matching(slice),
+        request(slice, pair.origin()),
         each -> {
           if (share.divisor() > 1 || count.incrementAndGet() <= MAX_TALLIED) {
             Tally.Print print = print(each);
@@ -167,8 +181,8 @@ public final class Measurements {
       }
       return new Tally();
     }
-    pair.readTarget(
-        Pair.matching(slice),
+    readTarget(
+        slice,
         each -> {
           Tally.Print print = print(each);
           if (share.has(print) && !tally.strike(print)) {
@@ -182,10 +196,10 @@ public final class Measurements {
     return Tally.Print.of(measurement, timeField, metaField);
   }
 
-  private void insert(Doc slice, Predicate<Doc> chosen, Consumer<List<Doc>> inserted) {
+  private void insert(Slice slice, Predicate<Doc> chosen, Consumer<List<Doc>> inserted) {
     try (Session session = pair.target().session()) {
       pair.readBatches(
-          Pair.matching(slice),
+          request(slice, pair.origin()),
           batch -> {
             List<Doc> missing = batch.stream().filter(chosen).toList();
             session.insert(pair.name(), missing);
@@ -194,13 +208,15 @@ public final class Measurements {
     }
   }
 
-  private void delete(List<Doc> filters) {
+  private long delete(List<Doc> filters) {
     try (Session session = pair.target().patientSession()) {
-      if (pair.target().server().major() < 7 || session.delete(pair.name(), filters) == 0) {
+      long deleted = pair.target().server().major() < 7 ? 0 : session.delete(pair.name(), filters);
+      if (deleted == 0) {
         throw Failure.lasting(
             "the target cannot delete single measurements; go on with tapdb migrate run --recopy "
                 + pair.name());
       }
+      return deleted;
     }
   }
 }

@@ -204,18 +204,23 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
   }
 
   private Cursor open(Side side, Doc options) {
-    Doc find = new DocWriter().put("find", name().collection()).copyAll(options).build();
+    String command = options.has("pipeline") ? "aggregate" : "find";
+    Doc read = new DocWriter().put(command, name().collection()).copyAll(options).build();
     return new Cursor(
-        shape.isSeries() ? side.patientSession() : side.session(), name().database(), find);
+        shape.isSeries() ? side.patientSession() : side.session(), name().database(), read);
   }
 
   /** Filters of bounded size that together match these values of {@code _id}. */
   public static List<Doc> filters(Collection<Key> ids) {
+    return filters(ids, 32 << 10);
+  }
+
+  static List<Doc> filters(Collection<Key> ids, int bytes) {
     List<Doc> filters = new ArrayList<>();
     Iterator<Key> each = ids.iterator();
     while (each.hasNext()) {
       DocWriter some = DocWriter.array();
-      while (each.hasNext() && some.size() < (32 << 10)) {
+      while (each.hasNext() && some.size() < bytes) {
         some.add(each.next().value());
       }
       filters.add(doc("_id", doc("$in", some.buildArray())));

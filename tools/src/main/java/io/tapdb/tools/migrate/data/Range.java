@@ -45,10 +45,14 @@ public record Range(Value from, Value to, boolean isTail) {
     return doc("from", from, "to", to, "tail", isTail);
   }
 
-  /** The filter for a time series. */
-  public Doc filter(String timeField) {
-    Doc bounds = doc("$gte", from, "$lt", to);
-    return bounds.isEmpty() ? bounds : doc(timeField, bounds);
+  /** Its measurements, if it is of a time series. */
+  public Slice slice(String timeField) {
+    Doc times =
+        Slice.between(
+            from.isMissing() ? Long.MIN_VALUE : from.int64(),
+            to.isMissing() ? Long.MAX_VALUE : to.int64() - 1);
+    return new Slice(
+        List.of(from.isMissing() && to.isMissing() ? Doc.EMPTY : doc(timeField, times)));
   }
 
   /** The options of a {@code find}. Unlike a filter, bounds of the index span all types. */

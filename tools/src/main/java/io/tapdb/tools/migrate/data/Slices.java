@@ -9,33 +9,39 @@ import static io.tapdb.tools.migrate.side.Bsons.part;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.Shape;
+import io.tapdb.tools.migrate.data.Slice.Span;
 import io.tapdb.tools.migrate.feed.Change;
-import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says which measurements changes of a time series can have touched, as filters. TapDB reports
- * changes of measurements, MongoDB those of buckets. It has to be given each change once, in order.
+ * Says which measurements changes of a time series can have touched. TapDB reports changes of
+ * measurements, MongoDB those of buckets. It has to be given each change once, in order.
  */
 public final class Slices {
   private static final int REMEMBERED_BUCKETS = 50_000;
-  private static final int MAX_METAS = 500;
-  private static final long GROUP_MILLIS = 60_000;
 
-  /** The time in an {@code _id} wraps round, so one after 2038 may mean one before 1970. */
+  /** The time in the {@code _id} of a bucket wraps round after so many milliseconds. */
   private static final long ID_PERIOD = 1000L << 32;
+
+  /** Where that time does not say when the bucket began. */
+  private static final List<Doc> FAR =
+      List.of(
+          Slice.between(Long.MIN_VALUE, Slice.EARLIEST),
+          Slice.between(ID_PERIOD / 2, Long.MAX_VALUE));
 
   /**
    * What is known of a bucket.
@@ -45,50 +51,63 @@ public final class Slices {
    */
   private record Bucket(Value meta, long start, boolean isSorted, long next) {}
 
-  private record Span(Value meta, long from, long to) {}
-
   private record Place(String collection, Key id) {}
 
   private final Map<Place, Bucket> buckets = new HashMap<>();
+  private final IdSlices ofIds = new IdSlices();
 
-  /** The slices for changes of one time series. */
-  public List<Doc> of(Pair pair, List<Change> changes) {
+  /** The slices for changes of one time series, which the caller has to carry. */
+  public List<Slice> of(Pair pair, List<Change> changes) {
     Shape shape = pair.shape();
     if (pair.origin().server().isTapdb()) {
-      return ofMeasurements(shape, changes);
+      return ofMeasurements(pair, changes);
     }
     Doc outline = doc("meta", 1, "control.version", 1, "control.min", 1);
-    return ofBuckets(
-        shape,
-        changes,
+    Function<Doc, List<Doc>> lookup =
         filter ->
             pair.origin()
                 .all(
                     shape.name().database(),
-                    doc("find", shape.buckets(), "filter", filter, "projection", outline)));
+                    doc("find", shape.buckets(), "filter", filter, "projection", outline));
+    Consumer<LongConsumer> farTimes =
+        reader ->
+            new Measurements(pair)
+                .readTarget(
+                    new Slice(FAR.stream().map(each -> doc(shape.timeField(), each)).toList()),
+                    each -> reader.accept(number(each, shape.timeField())));
+    return Slice.covering(shape, ofBuckets(shape, changes, lookup, farTimes));
   }
 
-  static List<Doc> ofMeasurements(Shape shape, List<Change> changes) {
-    String timeField = shape.timeField();
-    Set<Key> inserted = new LinkedHashSet<>();
-    Set<Key> others = new LinkedHashSet<>();
-    LongSummaryStatistics times = new LongSummaryStatistics();
+  private List<Slice> ofMeasurements(Pair pair, List<Change> changes) {
+    Shape shape = pair.shape();
+    List<Span> inserted = new ArrayList<>();
+    List<Change> others = new ArrayList<>();
     for (Change change : changes) {
       if (change.kind() == Change.Kind.INSERT) {
-        inserted.add(new Key(change.id()));
-        times.accept(number(change.body(), timeField));
+        long time = number(change.body(), shape.timeField());
+        inserted.add(new Span(change.body().get(shape.metaField()), time, time));
       } else {
-        others.add(new Key(change.id()));
+        others.add(change);
       }
     }
-    List<Doc> slices = Pair.filters(others);
-    Pair.filters(inserted)
-        .forEach(
-            ids -> slices.add(Bsons.with(ids, timeField, between(times.getMin(), times.getMax()))));
+    List<Slice> slices = new ArrayList<>(Slice.covering(shape, inserted));
+    if (!others.isEmpty()) {
+      slices.addAll(ofIds.of(pair, others));
+    }
     return slices;
   }
 
-  List<Doc> ofBuckets(Shape shape, List<Change> changes, Function<Doc, List<Doc>> lookup) {
+  /**
+   * The spans for changes of buckets.
+   *
+   * @param lookup finds buckets at the origin
+   * @param farTimes hands over the times of the target's measurements that are {@link #FAR}
+   */
+  List<Span> ofBuckets(
+      Shape shape,
+      List<Change> changes,
+      Function<Doc, List<Doc>> lookup,
+      Consumer<LongConsumer> farTimes) {
     if (buckets.size() > REMEMBERED_BUCKETS) {
       buckets.clear();
     }
@@ -104,18 +123,35 @@ public final class Slices {
           .apply(filter)
           .forEach(found -> buckets.put(new Place(key, Key.of(found)), bucket(shape, found)));
     }
-    Map<Long, List<Span>> groups = new TreeMap<>();
-    Consumer<Span> group =
-        span ->
-            groups.computeIfAbsent(span.from() / GROUP_MILLIS, any -> new ArrayList<>()).add(span);
+    List<Span> spans = new ArrayList<>();
+    NavigableSet<Long> guessed = new TreeSet<>();
     for (Change change : changes) {
-      Span span = span(shape, new Place(key, new Key(change.id())), change);
-      group.accept(span);
-      if (span.meta().isMissing() && span.from() >= ID_PERIOD / 2) {
-        group.accept(new Span(span.meta(), span.from() - ID_PERIOD, span.to() - ID_PERIOD));
+      Place place = new Place(key, new Key(change.id()));
+      if (change.body().has("control") || buckets.containsKey(place)) {
+        spans.add(span(shape, place, change));
+      } else {
+        long start = 1000L * change.id().objectId().getTimestamp();
+        spans.add(new Span(Value.MISSING, start, start + length(shape)));
+        guessed.add(start);
       }
     }
-    return groups.values().stream().flatMap(spans -> filters(shape, spans).stream()).toList();
+    if (!guessed.isEmpty()) {
+      // such a bucket may have begun whole periods earlier or later, which only the target knows
+      farTimes.accept(
+          time -> {
+            long wrapped = 1000L * (int) Math.floorDiv(time, 1000);
+            long start = Objects.requireNonNullElse(guessed.floor(wrapped), guessed.last());
+            if (Math.floorMod(wrapped - start, ID_PERIOD) <= length(shape)) {
+              spans.add(new Span(Value.MISSING, time, time));
+            }
+          });
+    }
+    return spans;
+  }
+
+  /** How many milliseconds a bucket can have. */
+  private static long length(Shape shape) {
+    return 1000 * number(shape.options(), "timeseries", "bucketMaxSpanSeconds");
   }
 
   private static Bucket bucket(Shape shape, Doc stored) {
@@ -137,12 +173,8 @@ public final class Slices {
       buckets.put(place, made);
       return new Span(made.meta(), made.start(), number(change.body(), "control", "max", time));
     }
-    // the _id of a bucket begins with its first second
-    long start =
-        known != null
-            ? known.start()
-            : 1000 * Integer.toUnsignedLong(change.id().objectId().getTimestamp());
-    long end = start + 1000 * number(shape.options(), "timeseries", "bucketMaxSpanSeconds");
+    long start = known != null ? known.start() : bucket(shape, change.body()).start();
+    long end = Math.min(start, Long.MAX_VALUE - length(shape)) + length(shape);
     Doc diff = part(change.body(), "diff");
     if (known == null || !keepsMeta(shape, known, change)) {
       return new Span(Value.MISSING, start, end);
@@ -179,32 +211,5 @@ public final class Slices {
       case REPLACE -> bucket(shape, change.body()).meta().sameBytes(known.meta());
       default -> change.kind() == Change.Kind.DELETE;
     };
-  }
-
-  private static List<Doc> filters(Shape shape, List<Span> group) {
-    Doc times =
-        doc(
-            shape.timeField(),
-            between(
-                group.stream().mapToLong(Span::from).min().orElseThrow(),
-                group.stream().mapToLong(Span::to).max().orElseThrow()));
-    List<Value> metas =
-        group.stream().map(span -> new Key(span.meta())).distinct().map(Key::value).toList();
-    if (shape.metaField().isEmpty() || metas.stream().anyMatch(Value::isNullish)) {
-      return List.of(times);
-    }
-    List<Doc> filters = new ArrayList<>();
-    for (int i = 0; i < metas.size(); i += MAX_METAS) {
-      filters.add(
-          Bsons.with(
-              times,
-              shape.metaField(),
-              doc("$in", metas.subList(i, Math.min(metas.size(), i + MAX_METAS)))));
-    }
-    return filters;
-  }
-
-  static Doc between(long from, long to) {
-    return doc("$gte", Value.date(from), "$lte", Value.date(to));
   }
 }

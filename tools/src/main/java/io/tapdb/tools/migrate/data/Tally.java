@@ -11,9 +11,9 @@ import io.tapdb.tools.migrate.side.Bsons;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * The checksums of some measurements, from which equal ones are struck. Servers keep neither the
@@ -39,6 +39,9 @@ final class Tally {
 
   private final Map<Long, List<Print>> byContent = new HashMap<>();
 
+  /** How many of a content were struck without an id, so that it is still open which of them. */
+  private final Map<Long, Integer> claims = new HashMap<>();
+
   private long added;
 
   long added() {
@@ -52,21 +55,29 @@ final class Tally {
 
   /** Removes one that differs at most by lacking or having an {@code _id}, if there is one. */
   boolean strike(Print print) {
-    List<Print> alike = byContent.get(print.content());
-    return alike != null
-        && (alike.remove(print)
-            || alike.stream()
-                .filter(each -> each.id() == 0 || print.id() == 0)
-                .findFirst()
-                .map(alike::remove)
-                .orElse(false));
+    if (strikeExactly(print) || strikeExactly(new Print(print.content(), 0, print.time()))) {
+      return true;
+    }
+    if (print.id() != 0 || unclaimed(print.content()) == 0) {
+      return false;
+    }
+    claims.merge(print.content(), 1, Integer::sum);
+    return true;
+  }
+
+  /** Removes an equal one, if there is one. */
+  boolean strikeExactly(Print print) {
+    return unclaimed(print.content()) > 0 && byContent.get(print.content()).remove(print);
+  }
+
+  private int unclaimed(long content) {
+    return byContent.getOrDefault(content, List.of()).size() - claims.getOrDefault(content, 0);
   }
 
   /** The times of those that are left. */
-  LongSummaryStatistics rest() {
-    return byContent.values().stream()
-        .flatMap(List::stream)
-        .mapToLong(Print::time)
-        .summaryStatistics();
+  LongStream rest() {
+    return byContent.keySet().stream()
+        .filter(content -> unclaimed(content) > 0)
+        .mapToLong(content -> byContent.get(content).getFirst().time());
   }
 }

@@ -11,6 +11,7 @@ import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.data.Measurements;
 import io.tapdb.tools.migrate.data.NetChanges;
 import io.tapdb.tools.migrate.data.Pair;
+import io.tapdb.tools.migrate.data.Slice;
 import io.tapdb.tools.migrate.data.Slices;
 import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Change;
@@ -66,9 +67,9 @@ final class BatchWriter {
     grouped.forEach(
         (each, changes) -> {
           if (each.shape.isSeries()) {
-            Pair pair = route.pair(each.shape, changes.getLast().time());
-            List<Doc> changed = slices.of(pair, changes);
-            touched.accept(each.key, changed.stream().map(Value::of).toList());
+            Pair pair = route.pair(each.shape, route.origin().now());
+            List<Slice> changed = slices.of(pair, changes);
+            touched.accept(each.key, changed.stream().map(Slice::toValue).toList());
             changed.forEach(slice -> new Measurements(pair).carry(slice, inserted -> {}));
           } else {
             touched.accept(each.key, changes.stream().map(Change::id).toList());

@@ -69,7 +69,7 @@ record Copier(Route route, Lease lease, Crew crew) {
     lease.require();
     if (each.shape.isSeries()) {
       new Measurements(pair)
-          .carry(portion.rest().filter(each.shape.timeField()), batch -> count(each, batch));
+          .carry(portion.rest().slice(each.shape.timeField()), batch -> count(each, batch));
       portion.complete();
       return false;
     }

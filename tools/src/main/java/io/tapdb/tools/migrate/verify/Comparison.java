@@ -4,12 +4,12 @@ package io.tapdb.tools.migrate.verify;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Value;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.data.Measurements;
 import io.tapdb.tools.migrate.data.Pair;
 import io.tapdb.tools.migrate.data.Range;
+import io.tapdb.tools.migrate.data.Slice;
 import io.tapdb.tools.migrate.move.Pace;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Key;
@@ -79,8 +79,8 @@ final class Comparison {
       return crew.advance(pair, portion, chunk -> scan(pair, chunk));
     }
     new Measurements(pair)
-        .compare(portion.rest().filter(pair.shape().timeField()), documents)
-        .ifPresent(slice -> suspects.add(new Key(Value.of(slice))));
+        .compare(portion.rest().slice(pair.shape().timeField()), documents)
+        .ifPresent(slice -> suspects.add(new Key(slice.toValue())));
     portion.complete();
     return false;
   }
@@ -117,16 +117,11 @@ final class Comparison {
     Map<Key, Difference> found = new LinkedHashMap<>();
     for (Key slice : slices) {
       new Measurements(pair)
-          .compare(slice.value().doc(), new AtomicLong())
-          .map(narrower -> new Key(Value.of(narrower)))
+          .compare(Slice.of(slice.value()), new AtomicLong())
           .ifPresent(
-              key ->
+              narrower ->
                   found.put(
-                      key,
-                      new Difference(
-                          pair.name().toString(),
-                          "changed",
-                          "the measurements of " + key + " differ")));
+                      new Key(narrower.toValue()), Difference.ofSlice(pair.shape(), narrower)));
     }
     return found;
   }

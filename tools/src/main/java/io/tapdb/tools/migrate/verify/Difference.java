@@ -4,6 +4,7 @@ package io.tapdb.tools.migrate.verify;
 import io.tapdb.document.Namespace;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.data.Slice;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Key;
 import io.tapdb.tools.migrate.state.Move;
@@ -29,6 +30,13 @@ public record Difference(String namespace, String kind, String text) {
     return atOrigin == null
         ? new Difference(name.toString(), "extra", document + " is only at the target")
         : new Difference(name.toString(), "changed", document + " differs");
+  }
+
+  static Difference ofSlice(Shape series, Slice slice) {
+    return new Difference(
+        series.name().toString(),
+        "changed",
+        "the measurements of " + slice.times(series.timeField()) + " differ");
   }
 
   /** The differences in definitions, from new listings of both sides. */

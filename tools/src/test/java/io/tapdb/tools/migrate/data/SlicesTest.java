@@ -2,7 +2,6 @@
 package io.tapdb.tools.migrate.data;
 
 import static io.tapdb.tools.migrate.side.Bsons.doc;
-import static io.tapdb.tools.migrate.side.Bsons.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Namespace;
@@ -13,6 +12,7 @@ import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.feed.Change;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,11 +36,9 @@ class SlicesTest {
 
   private String slice(Change.Kind kind, Doc body) {
     Change change = new Change(1, kind, SERIES.name(), Value.MISSING, BUCKET.get("_id"), body);
-    Doc filter = slices.ofBuckets(SERIES, List.of(change), any -> List.of()).getFirst();
-    return number(filter, "t", "$gte")
-        + " "
-        + number(filter, "t", "$lte")
-        + (filter.has("m") ? " one" : " all");
+    Slice.Span span =
+        slices.ofBuckets(SERIES, List.of(change), any -> List.of(), none -> {}).getFirst();
+    return span.from() + " " + span.to() + (span.meta().isMissing() ? " all" : " one");
   }
 
   @ParameterizedTest
@@ -62,6 +60,20 @@ class SlicesTest {
   }
 
   @Test
+  void aDeletedBucketIsLookedForInEveryPeriodOfItsId() {
+    Change delete =
+        new Change(
+            1, Change.Kind.DELETE, SERIES.name(), Value.MISSING, BUCKET.get("_id"), Doc.EMPTY);
+    long period = 1000L << 32;
+    LongStream far =
+        LongStream.of(1500 - 15 * period, period, 61_000 + 58 * period, Long.MAX_VALUE);
+
+    assertThat(slices.ofBuckets(SERIES, List.of(delete), any -> List.of(), far::forEach))
+        .map(Slice.Span::from)
+        .containsExactly(1000L, 1500 - 15 * period, 61_000 + 58 * period);
+  }
+
+  @Test
   void measurementsAreEqualInAnyOrderOfFieldsAndCountedEach() {
     Function<String, Tally.Print> print = json -> Tally.Print.of(Json.parse(json), "t", "m");
     Tally tally = new Tally();
@@ -76,5 +88,9 @@ class SlicesTest {
                 .map(print)
                 .map(tally::strike))
         .containsExactly(false, true, false, true, false);
+    Stream.of("{_id: 1, v: 2}", "{_id: 2, v: 2}").map(print).forEach(tally::add);
+    assertThat(
+            Stream.of("{v: 2}", "{_id: 1, v: 2}", "{_id: 2, v: 2}").map(print).map(tally::strike))
+        .containsExactly(true, true, false);
   }
 }
