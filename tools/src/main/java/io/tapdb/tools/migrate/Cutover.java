@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finishes a move. All is verified while the origin still takes writes, so that the pause has only
- * the changes of the last round to apply and to compare.
+ * the changes of the last round to apply and to compare, and the collections to count.
  */
 final class Cutover {
   /** The pause begins after a round that took no longer; the bound rises to the second value. */
@@ -67,6 +67,9 @@ final class Cutover {
     Verification verification = new Verification(route, mover, crew, true);
     mover.refreshAll();
     verification.complete(route.sight()::shows, 2, report::comparing);
+    // what is read again here need not be read in the pause
+    verification.forgetAltered();
+    verification.complete(route.sight()::shows, 0, report::comparing);
     Thread onSignal = new Thread(this::lift);
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
@@ -76,7 +79,7 @@ final class Cutover {
         begun = Waits.millis();
       } while (!beginPause());
       awaitSilence(mover, verification);
-      requireEqual(verification, persist(this::definitions));
+      requireEqual(verification, persist(() -> verification.withOverlooked(definitions())));
       requireConsent();
       if (!owesLift.getAndSet(false) && isBlocked) {
         throw Failure.lasting("stopped before the end");
@@ -171,6 +174,8 @@ final class Cutover {
       long changes = mover.changes();
       long quietAt = Waits.millis() + (isBlocked ? BLOCKED_QUIET_MILLIS : QUIET_MILLIS);
       mover.refreshAll();
+      verification.forgetAltered();
+      verification.recount();
       verification.complete(route.sight()::shows, 2, report::comparing);
       Waits.sleep(quietAt - Waits.millis());
       // last, since only this notices writes that the feed does not show

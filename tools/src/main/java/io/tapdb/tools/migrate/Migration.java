@@ -215,11 +215,12 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
       }
       Verification verification = new Verification(route, pace, crew, false);
       verification.complete(any -> true, VERIFY_ATTEMPTS, report::comparing);
-      List<Difference> lasting = persist(definitions);
+      Supplier<List<Difference>> others = () -> verification.withOverlooked(definitions.get());
+      List<Difference> lasting = persist(others);
       for (int i = 0; i < VERIFY_ATTEMPTS && !lasting.isEmpty() && persist(pace::isFollowed); i++) {
         Waits.sleep(400);
-        verification.round(any -> true);
-        lasting.retainAll(persist(definitions));
+        verification.complete(any -> true, VERIFY_ATTEMPTS, report::comparing);
+        lasting.retainAll(persist(others));
       }
       return report.verdict(verification, lasting);
     }

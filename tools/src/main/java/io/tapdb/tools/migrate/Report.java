@@ -13,6 +13,7 @@ import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Progress;
+import io.tapdb.tools.migrate.verify.Account;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.util.HashMap;
@@ -118,10 +119,11 @@ final class Report implements AutoCloseable {
     say("comparing: " + Sizes.count(documents, "document"));
   }
 
-  /** Prints the result of a verification, and returns whether the sides are equal. */
+  /** Prints the result of a verification, and returns whether the sides are surely equal. */
   boolean verdict(Verification verification, List<Difference> others) {
     List<Difference> all =
         Stream.concat(others.stream(), verification.differences().stream()).toList();
+    verification.accounts().forEach(this::account);
     Map<String, Integer> named = new HashMap<>();
     for (Difference each : all) {
       if (named.merge(each.namespace(), 1, Integer::sum) <= NAMED_DIFFERENCES) {
@@ -131,26 +133,43 @@ final class Report implements AutoCloseable {
             doc("ns", each.namespace(), "kind", each.kind(), "text", each.text()));
       }
     }
-    int changing = verification.undecided();
+    long differences = all.stream().filter(Difference::isCertain).count();
+    long changing = verification.undecided() + all.size() - differences;
+    boolean isEqual = differences + changing == 0;
+    String result = isEqual ? "no differences" : "cannot tell whether the sides are equal";
     String line =
         "Compared "
             + Sizes.count(verification.documents(), "document")
             + " and all definitions: "
-            + (all.isEmpty() ? "no differences" : Sizes.count(all.size(), "difference"))
+            + (differences == 0 ? result : Sizes.count(differences, "difference"))
             + (changing == 0 ? "" : "; " + changing + " changed too often to be compared");
-    event(
-        "verified",
-        line,
+    Doc fields =
         doc(
             "equal",
-            all.isEmpty(),
+            isEqual,
             "documents",
             verification.documents(),
             "differences",
-            all.size(),
+            differences,
             "changing",
-            changing));
-    return all.isEmpty();
+            changing);
+    event(
+        "verified", line, new DocWriter().copyAll(fields).copyAll(verification.subject()).build());
+    return isEqual;
+  }
+
+  private void account(Account of) {
+    String name = of.name().toString();
+    event(
+        "collection",
+        name
+            + ": "
+            + of.atOrigin()
+            + " at the origin, "
+            + of.atTarget()
+            + " at the target, "
+            + of.verdict(),
+        doc("ns", name, "origin", of.atOrigin(), "target", of.atTarget(), "verdict", of.verdict()));
   }
 
   /** Ends the line of the bar. */

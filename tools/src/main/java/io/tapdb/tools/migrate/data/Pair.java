@@ -13,6 +13,7 @@ import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Cursor;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Key;
+import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.side.Side;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -208,6 +209,39 @@ public record Pair(Side origin, Side target, Shape shape, long position) {
     Doc read = new DocWriter().put(command, name().collection()).copyAll(options).build();
     return new Cursor(
         shape.isSeries() ? side.patientSession() : side.session(), name().database(), read);
+  }
+
+  /**
+   * The origin's reply to a command that reads, and may take long.
+   *
+   * @param time it reads as of this timestamp if it still can; 0 for the present
+   */
+  public Doc askOrigin(Doc command, long time) {
+    requireName();
+    try {
+      return ask(origin, command, time);
+    } finally {
+      requireName();
+    }
+  }
+
+  /** The target's reply to a command, as for {@link #askOrigin}. */
+  public Doc askTarget(Doc command, long time) {
+    return ask(target, command, time);
+  }
+
+  private Doc ask(Side side, Doc command, long time) {
+    try (Session session = side.patientSession()) {
+      Doc concern = doc("level", "snapshot", "atClusterTime", Value.timestamp(time));
+      return session.run(
+          name().database(), Bsons.with(command, "readConcern", time == 0 ? null : concern));
+    } catch (Failure failure) {
+      if (time == 0) {
+        throw failure;
+      }
+      // the snapshot is too old, or this server has none for this kind of collection
+      return ask(side, command, 0);
+    }
   }
 
   /** Filters of bounded size that together match these values of {@code _id}. */

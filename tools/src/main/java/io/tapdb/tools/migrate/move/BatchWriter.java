@@ -2,6 +2,7 @@
 package io.tapdb.tools.migrate.move;
 
 import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.part;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
@@ -70,12 +71,27 @@ final class BatchWriter {
             Pair pair = route.pair(each.shape, route.origin().now());
             List<Slice> changed = slices.of(pair, changes);
             touched.accept(each.key, changed.stream().map(Slice::toValue).toList());
+            if (changes.stream().anyMatch(change -> mayAlter(change, pair))) {
+              touched.accept(each.key, List.of(Pace.ALTERED));
+            }
             changed.forEach(slice -> new Measurements(pair).carry(slice, inserted -> {}));
           } else {
             touched.accept(each.key, changes.stream().map(Change::id).toList());
           }
         });
     commitInParts(batch, grouped);
+  }
+
+  /** Whether a change of a time series may do more than add or remove measurements. */
+  private static boolean mayAlter(Change change, Pair pair) {
+    return switch (change.kind()) {
+      case INSERT, DELETE -> false;
+      case UPDATE ->
+          pair.origin().server().isTapdb()
+              || !change.body().has("diff")
+              || !part(change.body(), "diff").without("scontrol", "sdata").isEmpty();
+      default -> true;
+    };
   }
 
   private Map<Carried, List<Change>> byCollection(Batch batch) {

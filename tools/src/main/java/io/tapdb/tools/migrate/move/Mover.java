@@ -45,6 +45,9 @@ public final class Mover implements Pace, AutoCloseable {
   private long awaited;
   private long nextRefresh = Waits.millis();
 
+  /** What was not ready at the first step, and has not been since. */
+  private Set<String> backlog;
+
   private boolean isLoaded;
   private boolean carriesUsers;
   private Set<String> logins;
@@ -194,12 +197,15 @@ public final class Mover implements Pace, AutoCloseable {
     insist(() -> refresh(true));
   }
 
+  /** What appears later, as by {@code $out}, is copied and indexed as a part of following. */
   private Progress.Phase phase() {
-    List<Carried> all = alignment.all();
-    if (!all.stream().allMatch(each -> each.isSettled(writer.position()))) {
+    backlog = backlog == null ? new HashSet<>(unready()) : backlog;
+    backlog.retainAll(unready());
+    if (alignment.all().stream()
+        .anyMatch(each -> backlog.contains(each.key) && !each.isSettled(writer.position()))) {
       return Progress.Phase.COPYING;
     }
-    return isReady() ? Progress.Phase.FOLLOWING : Progress.Phase.INDEXING;
+    return backlog.isEmpty() ? Progress.Phase.FOLLOWING : Progress.Phase.INDEXING;
   }
 
   private void report() {
@@ -252,6 +258,11 @@ public final class Mover implements Pace, AutoCloseable {
   /** How many changes it has applied. */
   public long changes() {
     return changes;
+  }
+
+  @Override
+  public Moment moment() {
+    return new Moment(writer.position(), 0);
   }
 
   @Override

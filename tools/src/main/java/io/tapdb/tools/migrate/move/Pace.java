@@ -11,6 +11,14 @@ public interface Pace {
   /** A definition on both sides. */
   record Twin(Shape origin, Shape target) {}
 
+  /** A position of the move, and a timestamp at which the target had it; 0 means the present. */
+  record Moment(long origin, long target) {
+    public static final Moment PRESENT = new Moment(0, 0);
+  }
+
+  /** Stands among slices if measurements may have been altered, which no count would show. */
+  Value ALTERED = Value.MISSING;
+
   /**
    * Returns when the target has all that the origin had at the call.
    *
@@ -19,6 +27,9 @@ public interface Pace {
    * @return the position that the target has reached
    */
   long catchUp(BiConsumer<String, List<Value>> touched);
+
+  /** A moment not before the last catching up. Several threads may ask. */
+  Moment moment();
 
   /** The collections and views that can be compared now. */
   List<Twin> twins();

@@ -76,7 +76,7 @@ public final class Session implements AutoCloseable {
   }
 
   /** Runs a command; it fails also if a statement does, unless with a harmless code. */
-  Doc run(String database, Doc command, ErrorCode... harmless) {
+  public Doc run(String database, Doc command, ErrorCode... harmless) {
     MongoDatabase on = database(database);
     Doc sent = command;
     if (command.has("maxTimeMS") && on.getTimeout(TimeUnit.MILLISECONDS) != null) {

@@ -59,6 +59,19 @@ public record Ledger(Side target, String id) {
     return Move.of(row(MOVES));
   }
 
+  /** The cursor of a snapshot that has the stored move; empty if the target has no snapshots. */
+  public Doc snapshot() {
+    Doc find =
+        doc(
+            "find",
+            MOVES.collection(),
+            "filter",
+            doc("_id", id),
+            "readConcern",
+            doc("level", "snapshot"));
+    return part(Side.ifAllowed(() -> target.run(Scope.STATE, find)), "cursor");
+  }
+
   /** Makes the next process that takes the move up leave users and roles as they are. */
   public Move leaveUsersOut() {
     target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("users", false))));

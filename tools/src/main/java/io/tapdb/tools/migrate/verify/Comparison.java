@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.verify;
 
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+import static io.tapdb.tools.migrate.side.Bsons.elements;
 import static io.tapdb.tools.migrate.side.Bsons.number;
+import static io.tapdb.tools.migrate.side.Bsons.part;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.data.Measurements;
@@ -20,8 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
-/** Reads one collection on both sides once, and its suspects again. */
+/** Reads one collection on both sides once and its suspects again, and takes its census. */
 final class Comparison {
   /** The scan waits while so many are undecided. */
   private static final int MAX_OPEN = 20_000;
@@ -29,15 +35,23 @@ final class Comparison {
   private static final int MAX_EXTRA = 20_000;
 
   final Suspects suspects;
+  final Census census = new Census();
   final AtomicLong documents = new AtomicLong();
 
   /** The key at the target: a new copy is compared anew. */
   final String targetKey;
 
+  Namespace name;
+
+  /** Whether measurements may have been altered since the scan began. */
+  boolean isAltered;
+
+  private final Pace pace;
   private final Crew crew;
   private List<Crew.Portion> portions;
 
-  Comparison(Pace.Twin twin, Crew crew) {
+  Comparison(Pace.Twin twin, Pace pace, Crew crew) {
+    this.pace = pace;
     this.crew = crew;
     targetKey = twin.target().key();
     suspects = new Suspects(twin.origin().isSeries());
@@ -53,7 +67,33 @@ final class Comparison {
             || suspects.confirmed().size() >= Suspects.MAX_CONFIRMED);
   }
 
-  /** The tasks of the scan for a crew. */
+  boolean needsCensus() {
+    return isScanned() && census.isDue() && (!census.isTaken() || suspects.confirmed().isEmpty());
+  }
+
+  /** How many documents, slices and counts are not decided. */
+  int undecided() {
+    return suspects.open() + (census.isOpen() && suspects.confirmed().isEmpty() ? 1 : 0);
+  }
+
+  /** The documents that differ, or else the counts. */
+  List<Difference> differences() {
+    List<Difference> named = suspects.confirmed();
+    return named.isEmpty() ? census.difference(name).stream().toList() : named;
+  }
+
+  /** Whether nothing is left to do but for later changes. */
+  boolean isDecided() {
+    return census.isTaken() && undecided() == 0;
+  }
+
+  Account account() {
+    String verdict = isDecided() ? "equal" : "unknown";
+    return new Account(
+        name, census.atOrigin, census.atTarget, differences().isEmpty() ? verdict : "different");
+  }
+
+  /** The next tasks for a crew. */
   List<BooleanSupplier> tasks(Pair pair, Listing origin) {
     if (!hasBegun()) {
       return List.of(
@@ -63,6 +103,13 @@ final class Comparison {
                     ? new Measurements(pair).ranges()
                     : pair.ranges(number(origin.statistics(pair.shape()), "size"));
             portions = ranges.stream().map(Crew.Portion::new).toList();
+            return false;
+          });
+    }
+    if (needsCensus()) {
+      return List.of(
+          () -> {
+            census.take(pair, pace);
             return false;
           });
     }
@@ -126,7 +173,7 @@ final class Comparison {
     return found;
   }
 
-  private static Map<Key, Difference> ofDocuments(Pair pair, List<Key> ids) {
+  private Map<Key, Difference> ofDocuments(Pair pair, List<Key> ids) {
     Map<Key, Long> atTarget = new HashMap<>();
     Map<Key, Long> atOrigin = new HashMap<>();
     for (Doc filter : Pair.filters(ids)) {
@@ -144,6 +191,34 @@ final class Comparison {
         found.put(id, Difference.ofDocument(pair.name(), id, atOrigin.get(id), atTarget.get(id)));
       }
     }
+    for (Doc filter : Pair.filters(found.keySet())) {
+      equalAtOneMoment(pair, filter).forEach(found::remove);
+    }
     return found;
+  }
+
+  /** A document that changes all the time is never the same on both sides when it is read. */
+  private List<Key> equalAtOneMoment(Pair pair, Doc filter) {
+    Pace.Moment moment = pace.moment();
+    Doc find =
+        doc(
+            "find",
+            pair.name().collection(),
+            "filter",
+            filter,
+            "batchSize",
+            MAX_OPEN,
+            "singleBatch",
+            true);
+    Map<Key, Long> atTarget = checksums(pair.askTarget(find, moment.target()));
+    Map<Key, Long> atOrigin = checksums(pair.askOrigin(find, moment.origin()));
+    return atOrigin.keySet().stream()
+        .filter(id -> atOrigin.get(id).equals(atTarget.get(id)))
+        .toList();
+  }
+
+  private static Map<Key, Long> checksums(Doc reply) {
+    return elements(part(reply, "cursor"), "firstBatch", Value::doc).stream()
+        .collect(Collectors.toMap(Key::of, Bsons::checksum, Long::sum));
   }
 }

@@ -7,6 +7,8 @@ import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.data.Slice;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Key;
+import io.tapdb.tools.migrate.state.Copy;
+import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Something that is not the same on both sides.
  *
- * @param kind {@code changed}, {@code missing}, {@code extra}, {@code definition} or {@code user}
+ * @param kind {@code changed}, {@code missing}, {@code extra}, {@code count}, {@code definition} or
+ *     {@code user}; {@code unknown} if it may be
  */
 public record Difference(String namespace, String kind, String text) {
   /** How documents with these checksums differ; null stands for none. */
@@ -32,6 +36,10 @@ public record Difference(String namespace, String kind, String text) {
         : new Difference(name.toString(), "changed", document + " differs");
   }
 
+  public boolean isCertain() {
+    return !kind.equals("unknown");
+  }
+
   static Difference ofSlice(Shape series, Slice slice) {
     return new Difference(
         series.name().toString(),
@@ -41,24 +49,36 @@ public record Difference(String namespace, String kind, String text) {
 
   /** The differences in definitions, from new listings of both sides. */
   public static List<Difference> ofDefinitions(Route route, boolean hasEnded) {
-    Set<String> databases = route.atOrigin().databases();
     Map<Namespace, Shape> present = new LinkedHashMap<>();
-    route.atTarget().in(databases).forEach(each -> present.put(each.name(), each));
+    route.atTarget().all().forEach(each -> present.put(each.name(), each));
     List<Difference> found = new ArrayList<>();
-    for (Shape shape : route.atOrigin().in(databases)) {
+    for (Shape shape : route.atOrigin().all()) {
       Shape has = present.remove(shape.name());
       List<String> texts =
           has == null ? List.of("it is missing") : route.gap(has, shape, hasEnded).differences();
       texts.forEach(text -> found.add(new Difference(shape.name().toString(), "definition", text)));
     }
+    Set<String> foreign = present.isEmpty() ? Set.of() : ofOtherOrigins(route);
     present.values().stream()
-        .filter(route.atTarget()::hasData)
+        .filter(each -> !foreign.contains(each.key()))
+        // older versions of MongoDB can only empty this one
+        .filter(
+            each -> !each.name().collection().equals("system.js") || route.atTarget().hasData(each))
         .forEach(
             each ->
                 found.add(
                     new Difference(
                         each.name().toString(), "definition", "it is only at the target")));
     return found;
+  }
+
+  /** The keys of the collections that moves from elsewhere have made at the target. */
+  private static Set<String> ofOtherOrigins(Route route) {
+    return Ledger.moves(route.target()).stream()
+        .filter(move -> !move.origin().matches(route.origin().identity()))
+        .flatMap(move -> new Ledger(route.target(), move.id()).copies().stream())
+        .map(Copy::targetKey)
+        .collect(Collectors.toSet());
   }
 
   /** The differences in users and roles; with a move, of the ones that it may change. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.verify;
 
+import static io.tapdb.tools.migrate.side.Bsons.number;
+
 import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.feed.Batch;
@@ -85,6 +88,16 @@ public final class Onlooker implements Pace, AutoCloseable {
           .filter(each -> each.name().equals(change.name()))
           .forEach(each -> touched.accept(each.key(), List.of(change.id())));
     }
+  }
+
+  @Override
+  public Moment moment() {
+    Doc cursor = isFollowed() ? ledger.orElseThrow().snapshot() : Doc.EMPTY;
+    return cursor.isEmpty()
+        ? Moment.PRESENT
+        : new Moment(
+            number(cursor.get("firstBatch").doc(), "0", "position"),
+            number(cursor, "atClusterTime"));
   }
 
   private Set<String> unsettled() {

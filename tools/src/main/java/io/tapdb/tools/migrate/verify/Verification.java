@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.verify;
 
+import static io.tapdb.tools.migrate.side.Bsons.doc;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.data.Crew;
@@ -10,16 +14,21 @@ import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Key;
 import io.tapdb.tools.migrate.side.Waits;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Compares all documents, in rounds between which the target catches up. Each collection is read
- * once; after that a round costs only as much as has changed since the one before.
+ * once and then counted by a {@link Census}; after that a round costs only as much as has changed
+ * since the one before.
  */
 public final class Verification {
   /** With more changed documents than this, a collection is read again instead. */
@@ -31,6 +40,7 @@ public final class Verification {
   private final boolean rechecksChanges;
   private final Map<String, Comparison> comparisons = new LinkedHashMap<>();
   private int remembered;
+  private long position;
   private boolean hasFailed;
 
   /**
@@ -46,16 +56,23 @@ public final class Verification {
     this.rechecksChanges = rechecksChanges;
   }
 
-  /** Lets the target catch up, which decides about what was read unequal; returns its position. */
-  public long catchUp() {
-    long position = pace.catchUp(this::touched);
-    comparisons.values().forEach(each -> each.suspects.caughtUp());
-    return position;
+  /** Lets the target catch up, which decides about what was read unequal. */
+  public void catchUp() {
+    position = pace.catchUp(this::touched);
+    for (Comparison each : comparisons.values()) {
+      each.suspects.caughtUp();
+      each.census.caughtUp();
+    }
   }
 
   private void touched(String collection, List<Value> ids) {
     Comparison comparison = comparisons.get(collection);
     if (comparison == null || !comparison.hasBegun()) {
+      return;
+    }
+    comparison.census.changed();
+    if (ids.stream().anyMatch(Pace.ALTERED::sameBytes)) {
+      comparison.isAltered = true;
       return;
     }
     remembered -= comparison.suspects.open();
@@ -72,6 +89,16 @@ public final class Verification {
     }
   }
 
+  /** Forgets the time series in which the slices of changes are all that would show a fault. */
+  public void forgetAltered() {
+    comparisons.values().removeIf(each -> each.isAltered);
+  }
+
+  /** Has all collections counted again, now that the origin is still. */
+  public void recount() {
+    comparisons.values().forEach(each -> each.census.renew());
+  }
+
   /**
    * Catches up and compares for about a second.
    *
@@ -86,33 +113,48 @@ public final class Verification {
             pace.doubt();
           }
           hasFailed = true;
-          Map<Comparison, Pair> pairs = pairs(chosen, catchUp());
+          catchUp();
+          Map<Comparison, Pair> pairs = pairs(chosen);
           pairs.forEach(Comparison::recheck);
           remembered = 0;
           if (!comparisons.values().stream().allMatch(Comparison::hasBegun)) {
             scan(pairs);
           }
           scan(pairs);
+          if (pairs.keySet().stream().anyMatch(Comparison::needsCensus)) {
+            scan(pairs);
+          }
           hasFailed = false;
-          return comparisons.values().stream().allMatch(Comparison::isScanned);
+          return comparisons.values().stream().allMatch(each -> each.census.isTaken());
         });
   }
 
-  private Map<Comparison, Pair> pairs(Predicate<Shape> chosen, long position) {
+  private Map<Comparison, Pair> pairs(Predicate<Shape> chosen) {
     Map<Comparison, Pair> pairs = new LinkedHashMap<>();
+    // unless changes count, a result stands for its name: $out may replace a collection all the
+    // time
+    Set<Namespace> decided =
+        comparisons.values().stream()
+            .filter(each -> !rechecksChanges && each.isDecided())
+            .map(each -> each.name)
+            .collect(Collectors.toSet());
     for (Pace.Twin twin : pace.twins()) {
-      if (!twin.origin().isView() && chosen.test(twin.origin())) {
+      Shape shape = twin.origin();
+      if (!shape.isView()
+          && chosen.test(shape)
+          && (comparisons.containsKey(shape.key()) || !decided.contains(shape.name()))) {
         Comparison comparison =
             comparisons.compute(
-                twin.origin().key(),
+                shape.key(),
                 (key, known) ->
                     known != null && known.targetKey.equals(twin.target().key())
                         ? known
-                        : new Comparison(twin, crew));
-        pairs.put(comparison, route.pair(twin.origin(), position));
+                        : new Comparison(twin, pace, crew));
+        comparison.name = shape.name();
+        pairs.put(comparison, route.pair(shape, position));
       }
     }
-    comparisons.values().retainAll(pairs.keySet());
+    comparisons.values().removeIf(each -> !pairs.containsKey(each) && !decided.contains(each.name));
     return pairs;
   }
 
@@ -144,13 +186,45 @@ public final class Verification {
 
   /** How many have changed whenever they were compared. */
   public int undecided() {
-    return comparisons.values().stream().mapToInt(each -> each.suspects.open()).sum();
+    return comparisons.values().stream().mapToInt(Comparison::undecided).sum();
   }
 
   /** Those that no change explains. */
   public List<Difference> differences() {
+    return comparisons.values().stream().flatMap(each -> each.differences().stream()).toList();
+  }
+
+  /** Adds to some differences the collections of the origin that it has not compared. */
+  public List<Difference> withOverlooked(List<Difference> found) {
+    Set<String> named = new HashSet<>();
+    accounts().forEach(each -> named.add(each.name().toString()));
+    found.forEach(each -> named.add(each.namespace()));
+    List<Difference> all = new ArrayList<>(found);
+    for (Shape each : route.atOrigin().all()) {
+      if (!each.isView() && !named.contains(each.name().toString())) {
+        all.add(new Difference(each.name().toString(), "unknown", "it could not be compared"));
+      }
+    }
+    return all;
+  }
+
+  /** Which sides it has compared, and up to which timestamp of the origin. */
+  public Doc subject() {
+    return doc(
+        "origin",
+        route.origin().identity().toString(),
+        "target",
+        route.target().identity().toString(),
+        "position",
+        doc("t", position >>> 32, "i", position & 0xffffffffL));
+  }
+
+  /** One for each collection that it has counted. */
+  public List<Account> accounts() {
     return comparisons.values().stream()
-        .flatMap(each -> each.suspects.confirmed().stream())
+        .filter(each -> each.census.isTaken())
+        .map(Comparison::account)
+        .sorted(Comparator.comparing(each -> each.name().toString()))
         .toList();
   }
 }
