@@ -32,6 +32,14 @@ public final class DocumentRules {
    */
   public static Doc forInsert(
       Doc document, Supplier<ObjectId> freshId, LongSupplier timestamps, DocumentLimits limits) {
+    Doc ready = forInsertWithAnyId(document, freshId, timestamps, limits);
+    checkIdForInsert(ready.get(ID));
+    return ready;
+  }
+
+  /** Prepares a document like {@link #forInsert}, but takes any {@code _id}, as time series do. */
+  public static Doc forInsertWithAnyId(
+      Doc document, Supplier<ObjectId> freshId, LongSupplier timestamps, DocumentLimits limits) {
     checkSize(document, limits);
     DocumentShape shape = DocumentShape.of(document);
     if (shape.depth() > limits.maxDepth()) {
@@ -43,7 +51,6 @@ public final class DocumentRules {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "can't have multiple _id fields in one document");
     }
-    checkIdForInsert(shape.id());
     if (shape.hasIdFirst() && !shape.hasEmptyTimestamp()) {
       return document;
     }
@@ -65,7 +72,8 @@ public final class DocumentRules {
     }
   }
 
-  private static void checkIdForInsert(Value id) {
+  /** Rejects an {@code _id} that cannot be the key of a new document. */
+  public static void checkIdForInsert(Value id) {
     switch (id.type()) {
       case BsonTypes.REGEX, BsonTypes.UNDEFINED ->
           throw new TapdbException(

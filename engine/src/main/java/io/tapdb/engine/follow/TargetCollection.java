@@ -196,6 +196,10 @@ final class TargetCollection {
   }
 
   private void check(Doc before, Doc after) {
+    if (!collection.isTimeSeries() && after.get("_id").isArray()) {
+      // a measurement can have one
+      throw new TapdbException(ErrorCode.INVALID_ID_FIELD, "can't use an array for _id");
+    }
     if (!limited) {
       return;
     }

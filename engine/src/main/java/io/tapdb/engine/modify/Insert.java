@@ -8,6 +8,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.update.DocumentRules;
+import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.request.ErrorBudget;
 import io.tapdb.engine.request.InsertResult;
@@ -210,6 +211,7 @@ public final class Insert {
       PlanBuilder plan = new PlanBuilder(view);
       SessionState session = context.session(view, plan);
       InsertTarget target = new InsertTarget(namespace, newCollection, view, plan, context);
+      CollectionEntry found = view.catalog().find(namespace);
       List<WriteError> refused = new ArrayList<>();
       List<Integer> executed = new ArrayList<>();
       int count = 0;
@@ -224,6 +226,9 @@ public final class Insert {
         meter.pass(given.get(next).length());
         try {
           Doc document = prepare(next);
+          if (found == null || !found.isTimeSeries()) {
+            DocumentRules.checkIdForInsert(document.get("_id"));
+          }
           if (session == null || isNew(session, next, plan, executed)) {
             target.insert(document);
           }
@@ -257,7 +262,7 @@ public final class Insert {
       if (prepared.get(index - first) == null) {
         prepared.set(
             index - first,
-            DocumentRules.forInsert(
+            DocumentRules.forInsertWithAnyId(
                 given.get(index), context.ids(), timestamps, WriteContext.LIMITS));
       }
       return prepared.get(index - first);

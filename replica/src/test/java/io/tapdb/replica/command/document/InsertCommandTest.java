@@ -104,6 +104,22 @@ class InsertCommandTest {
   }
 
   @Test
+  void aMeasurementCanHaveAnyId() {
+    node.run("test", "{create: 'c', timeseries: {timeField: 't'}}");
+    node.run(
+        "test",
+        "{insert: 'c', documents: [{_id: [1, 2], t: {$date: 1}}, {_id: {$a: 1}, t: {$date: 2}}]}");
+
+    assertThat(
+            show(
+                node.run("test", "{update: 'c', updates: [{q: {_id: 2}, u: {$set: {v: 1}}}]}"),
+                "nModified"))
+        .isEqualTo("1");
+    assertThat(show(node.run("test", "{delete: 'c', deletes: [{q: {}, limit: 0}]}"), "n"))
+        .isEqualTo("2");
+  }
+
+  @Test
   void outOfOrderFailuresOfAllKindsStandInTheOrderOfTheirDocuments() {
     Doc reply =
         node.run(
