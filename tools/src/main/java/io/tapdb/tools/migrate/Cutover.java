@@ -174,8 +174,7 @@ final class Cutover {
       long changes = mover.changes();
       long quietAt = Waits.millis() + (isBlocked ? BLOCKED_QUIET_MILLIS : QUIET_MILLIS);
       mover.refreshAll();
-      verification.forgetAltered();
-      verification.recount();
+      verification.renew();
       verification.complete(route.sight()::shows, 2, report::comparing);
       Waits.sleep(quietAt - Waits.millis());
       // last, since only this notices writes that the feed does not show

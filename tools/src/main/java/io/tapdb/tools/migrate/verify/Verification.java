@@ -94,8 +94,9 @@ public final class Verification {
     comparisons.values().removeIf(each -> each.isAltered);
   }
 
-  /** Has all collections counted again, now that the origin is still. */
-  public void recount() {
+  /** Has those read again and all others counted again, now that the origin is still. */
+  public void renew() {
+    forgetAltered();
     comparisons.values().forEach(each -> each.census.renew());
   }
 
