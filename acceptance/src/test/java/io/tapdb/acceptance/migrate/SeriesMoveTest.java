@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: every measurement and every change of one arrives, in and back, and for few reads. */
-@Tag("full")
 class SeriesMoveTest {
   private static final long DAY = 86_400_000;
   private static final long RECENT = 1_700_000_000_000L;
@@ -94,6 +93,7 @@ class SeriesMoveTest {
   }
 
   @Test
+  @Tag("full")
   void farDatesOddIdsAndMissingIdsChangeInAndBack() {
     create("");
     Stream.of("gone", "renamed", "gone later", "changed later")
@@ -119,6 +119,7 @@ class SeriesMoveTest {
   }
 
   @Test
+  @Tag("full")
   void lateMeasurementsShareTheirReads() {
     create("");
     try (SteppedMove move = new SteppedMove(old, tapdb, "shop")) {
@@ -146,6 +147,7 @@ class SeriesMoveTest {
   }
 
   @Test
+  @Tag("full")
   void aDeleteOnTheWayBackTakesOnePassOverTheBucketsAndExpiryNone() {
     assumeTrue(MongoDb.installed().isPresent(), MongoDb.MISSING);
     int buckets = 1000;

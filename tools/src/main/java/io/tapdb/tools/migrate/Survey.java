@@ -165,16 +165,21 @@ final class Survey {
             .flatMap(other -> new Ledger(route.target(), other.id()).copies().stream())
             .map(Copy::targetKey)
             .collect(Collectors.toSet());
-    for (Shape present :
-        route.atTarget().in(names.stream().map(Namespace::database).collect(Collectors.toSet()))) {
-      if (taken.contains(present.key())) {
+    Set<String> databases = names.stream().map(Namespace::database).collect(Collectors.toSet());
+    for (Shape present : route.atTarget().all()) {
+      boolean isShared = databases.contains(present.name().database());
+      if (isShared && taken.contains(present.key())) {
         obstacle(present.name(), "it belongs to a move from another origin or with other --ns");
-      } else if (route.atTarget().hasData(present)) {
+      } else if (isShared && route.atTarget().hasData(present)) {
         obstacle(
             present.name(),
             "the target has data in it; drop it there, or leave it out with --exclude");
       } else if (names.contains(present.name())) {
         remark(present.name(), "the target's definition is replaced by that of the origin");
+      } else {
+        remark(
+            present.name(),
+            "only the target has it; unless it is from another origin, finish needs --exclude for it");
       }
     }
   }
