@@ -61,7 +61,8 @@ class LostClusterTest {
     assertThat(page.complete(back.getFirst(), 0)).contains("user admin.ops", "user admin.root");
 
     try (ToolProcess reverse = page.type(back.get(1))) {
-      Move.await(reverse, "the way back", () -> !Expiring.ages(old).equals(before));
+      Move.await(reverse, "the way back", () -> reverse.hasSaid("following"));
+      assertThat(Expiring.ages(old)).doesNotContainAnyElementsOf(before);
       assertThat(String.join("\n", reverse.lines())).contains("user admin.ops");
       Instant written = Instant.now().truncatedTo(ChronoUnit.SECONDS);
       tapdb.run("{createUser: 'bob', pwd: 'secret', roles: ['read']}");

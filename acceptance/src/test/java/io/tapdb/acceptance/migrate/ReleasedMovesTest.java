@@ -71,7 +71,7 @@ class ReleasedMovesTest {
   @Test
   void itsWayBackIsFinished() throws IOException, InterruptedException {
     releasedWayBack().close();
-    tapdb.run("{insert: 'visits', documents: [{_id: 2}]}");
+    tapdb.run("{insert: 'items', documents: [{_id: 2}]}");
     try (ToolProcess restart = back.start("run", "--restart")) {
       Move.awaitExit(restart, 1);
       assertThat(restart.lines().getLast()).contains("would drop the data of the old cluster");

@@ -141,7 +141,9 @@ final class Takeover {
         doubtExpiry(shape);
       }
     }
-    if (ledger.progress().phase() == Progress.Phase.INDEXING) {
+    if (!isAllHeld && ledger.has(Ledger.Mark.COPIED)) {
+      doubts.add("the copy had hardly begun, so whole collections may be missing");
+    } else if (ledger.progress().phase() == Progress.Phase.INDEXING) {
       doubts.add("indexes were being built, and may be missing");
     }
     if (doubts.isEmpty()) {

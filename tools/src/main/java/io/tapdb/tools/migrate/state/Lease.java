@@ -163,11 +163,11 @@ public final class Lease implements AutoCloseable {
               "writeConcern",
               doc("w", 1));
       Doc held = part(ledger.target().run(Scope.STATE, command), "value");
+      mustYield = held.isEmpty() || isSet(held, "wanted");
+      confirmedAt = sentAt;
       if (held.isEmpty()) {
         heed(ledger.move());
       }
-      mustYield = held.isEmpty() || isSet(held, "wanted");
-      confirmedAt = sentAt;
     } catch (Failure unreachable) {
       // the work itself meets the same failure, and reports it
     }
