@@ -44,8 +44,8 @@ final class Deployment implements AutoCloseable {
     return MongoDb.installed().map(Product.class::cast).orElse(Product.TAPDB);
   }
 
-  void startSet(int members) throws IOException {
-    addSet(directory.getFileName().toString(), members);
+  void startSet(int members, String... options) throws IOException {
+    addSet(directory.getFileName().toString(), members, options);
     connect();
   }
 

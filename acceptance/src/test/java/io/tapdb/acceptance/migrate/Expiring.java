@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** A collection of each kind that deletes by age. */
 final class Expiring {
+  /** What {@link #ages} gives as long as they expire. */
+  static final List<String> AGES = List.of("86400", "7200", "3600");
+
   private static final Pattern AGE = Pattern.compile("\"expireAfterSeconds\": (\\d+)");
 
   private Expiring() {}

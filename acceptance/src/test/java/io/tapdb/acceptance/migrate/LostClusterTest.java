@@ -48,7 +48,6 @@ class LostClusterTest {
     old.run("{createUser: 'ops', pwd: 'secret', roles: ['fixer'], $db: 'admin'}");
     Page page = Page.in(directory, login(old, "the origin"), login(tapdb, "the target"));
     List<String> back = Page.blocks("The way back", 3);
-    List<String> before = Expiring.ages(old);
 
     try (ToolProcess run = page.type(Page.blocks("The live way", 2).getFirst())) {
       Move.await(run, "the phase following", () -> run.hasSaid("following"));
@@ -61,8 +60,12 @@ class LostClusterTest {
     assertThat(page.complete(back.getFirst(), 0)).contains("user admin.ops", "user admin.root");
 
     try (ToolProcess reverse = page.type(back.get(1))) {
-      Move.await(reverse, "the way back", () -> reverse.hasSaid("following"));
-      assertThat(Expiring.ages(old)).doesNotContainAnyElementsOf(before);
+      Move.await(
+          reverse,
+          "the way back",
+          () ->
+              reverse.hasSaid("The old cluster follows")
+                  && !Expiring.ages(old).equals(Expiring.AGES));
       assertThat(String.join("\n", reverse.lines())).contains("user admin.ops");
       Instant written = Instant.now().truncatedTo(ChronoUnit.SECONDS);
       tapdb.run("{createUser: 'bob', pwd: 'secret', roles: ['read']}");
@@ -72,13 +75,15 @@ class LostClusterTest {
           "the writes",
           () -> has(old, "after") && old.run("{usersInfo: 'bob'}").getArray("users").size() == 1);
       assertThatThrownBy(() -> write(old, "blocked")).hasMessageContaining("371");
+      assertThat(page.complete("tapdb migrate run --restart --from \"$NEW\" --to \"$OLD\"", 1))
+          .contains("would drop the data of the old cluster");
       tapdb.set().process(0).kill();
 
       String said = page.complete(Page.blocks("If the new cluster is lost", 1).getFirst(), 0);
 
       assertThat(Instant.parse(said.replaceAll("(?s).*reach up to (\\S+);.*", "$1")))
           .isAfterOrEqualTo(written);
-      assertThat(Expiring.ages(old)).isEqualTo(before);
+      assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
       assertThat(old.run(CAPPED).get("cursor")).isEqualTo(caps);
       write(old, "served");
       old.run("{setParameter: 1, ttlMonitorSleepSecs: 1, $db: 'admin'}");
@@ -89,7 +94,7 @@ class LostClusterTest {
       Move.awaitExit(reverse, 1);
       assertThat(reverse.lines().getLast()).contains("abandon or takeover");
     }
-    assertThat(Expiring.ages(old)).isEqualTo(before);
+    assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
     Expiring.awaitExpiry(old);
   }
 

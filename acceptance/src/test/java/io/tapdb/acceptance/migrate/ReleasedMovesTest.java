@@ -30,7 +30,6 @@ class ReleasedMovesTest {
       Path.of(
           System.getProperty(
               "released.tree", System.getProperty("tapdb.root") + "/target/release-a20ae198"));
-  private static final List<String> AGES = List.of("86400", "7200", "3600");
 
   @AutoClose private static Deployment old;
   @AutoClose private static Deployment tapdb;
@@ -80,7 +79,7 @@ class ReleasedMovesTest {
     back.run("finish", 0);
 
     Contents.assertEqual(tapdb, old);
-    assertThat(Expiring.ages(old)).isEqualTo(AGES);
+    assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
   }
 
   @Test
@@ -100,7 +99,7 @@ class ReleasedMovesTest {
 
     takeOver(0);
 
-    assertThat(Expiring.ages(old)).isEqualTo(AGES);
+    assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
   }
 
   private static String takeOver(int exitCode) throws IOException, InterruptedException {
@@ -117,7 +116,9 @@ class ReleasedMovesTest {
     }
     ToolProcess reverse = released(in, "finish", "--reverse");
     Move.await(
-        reverse, "the way back", () -> Expiring.ages(old).stream().noneMatch(AGES::contains));
+        reverse,
+        "the way back",
+        () -> Expiring.ages(old).stream().noneMatch(Expiring.AGES::contains));
     return reverse;
   }
 

@@ -229,9 +229,11 @@ final class Cutover {
         "finished",
         "Finished" + names + pause + ". Switch the applications to " + uri,
         doc("blocked", isBlocked, "pauseMillis", pauseMillis, "uri", uri));
+    // a block that is lifted by hand leaves the way back running, and expiry off
+    boolean isReversed = persist(() -> ledger.has(Ledger.Mark.REVERSE));
     report.say(
         isBlocked
-            ? "Writes at the origin stay blocked; " + writes.howToLift()
+            ? "Writes at the origin stay blocked" + (isReversed ? "" : "; " + writes.howToLift())
             : "What is written at the origin from now on does not move");
     Move move = persist(ledger::move);
     if (move.carriesUsers()) {

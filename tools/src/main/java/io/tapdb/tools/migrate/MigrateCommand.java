@@ -92,8 +92,9 @@ public final class MigrateCommand {
               names = "--drop-old-data",
               description = "on the way back, allows a new copy to drop data of the old cluster")
           boolean dropsOldData) {
+    options.dropsOldData = dropsOldData;
     List<String> names = recopy == null ? List.of() : recopy;
-    return execute("run", options, migration -> migration.run(names, restart, dropsOldData));
+    return execute("run", options, migration -> migration.run(names, restart));
   }
 
   @CommandLine.Command(

@@ -53,8 +53,8 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         .toList();
   }
 
-  boolean run(List<String> recopy, boolean restart, boolean dropsOldData) {
-    if ((restart || !recopy.isEmpty()) && !dropsOldData && persist(this::isWayBack)) {
+  boolean run(List<String> recopy, boolean restart) {
+    if ((restart || !recopy.isEmpty()) && !options.dropsOldData && persist(this::isWayBack)) {
       throw Lease.wouldDropOldData(restart ? "everything" : String.join(", ", recopy), target);
     }
     Predicate<Move> isMeant =
@@ -68,7 +68,6 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     }
     follow(
         move,
-        dropsOldData,
         mover -> {
           if (restart) {
             mover.restart();
@@ -80,7 +79,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   }
 
   /** Works on a move until it is finished, and stands by while another process finishes it. */
-  private void follow(Move move, boolean dropsOldData, Consumer<Mover> first) {
+  private void follow(Move move, Consumer<Mover> first) {
     Route route = route(move.scope());
     Ledger ledger = new Ledger(target, move.id());
     for (Lease.Claim claim = Lease.Claim.RUN;
@@ -92,7 +91,6 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
             route,
             ledger,
             claim,
-            dropsOldData,
             (mover, crew) -> {
               prepare.accept(mover);
               warnOfBlock();
@@ -108,13 +106,8 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   }
 
   /** Takes the lease for some work, unless all that is left is to complete the end. */
-  private void hold(
-      Route route,
-      Ledger ledger,
-      Lease.Claim claim,
-      boolean dropsOldData,
-      BiConsumer<Mover, Crew> work) {
-    try (Lease lease = new Lease(ledger, dropsOldData);
+  private void hold(Route route, Ledger ledger, Lease.Claim claim, BiConsumer<Mover, Crew> work) {
+    try (Lease lease = new Lease(ledger, options.dropsOldData);
         Crew crew = new Crew(options.bytesPerSecond());
         Mover mover = new Mover(route, lease, crew, now -> report.progress(now, origin.latest()))) {
       Waits.insist(report::warn, () -> lease.take(claim));
@@ -234,7 +227,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     requireRights(route, move, reverse);
     Cutover cutover = new Cutover(route, ledger, report);
     if (move.ended() == 0) {
-      hold(route, ledger, Lease.Claim.FINISH, false, cutover::run);
+      hold(route, ledger, Lease.Claim.FINISH, cutover::run);
     }
     if (reverse) {
       Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.REVERSE, true));
@@ -246,7 +239,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
           "The old cluster follows the new one while this runs. To go on later, use tapdb migrate run with --from and --to exchanged; to go back, tapdb migrate finish likewise; if the new cluster is lost, tapdb migrate takeover --at the old one");
       options.names = move.names();
       Migration back = new Migration(/* origin= */ target, /* target= */ origin, options, report);
-      back.follow(persist(() -> back.current(true)).orElseThrow(back::noMove), false, any -> {});
+      back.follow(persist(() -> back.current(true)).orElseThrow(back::noMove), any -> {});
     }
     return true;
   }

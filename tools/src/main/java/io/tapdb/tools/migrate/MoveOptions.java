@@ -53,6 +53,9 @@ final class MoveOptions {
       description = "shows this text")
   boolean help;
 
+  /** An option of {@code run} alone. */
+  boolean dropsOldData;
+
   /** The names in the form by which a move is known. */
   List<String> chosen() {
     return List.copyOf(new TreeSet<>(names));

@@ -40,8 +40,7 @@ public final class HeldBack {
 
   /** Stores them, unless they are stored already. */
   public void keep(String key, List<Doc> settings) {
-    if (!Value.arrayOf(settings.stream().map(Value::of).toList())
-        .sameBytes(Value.arrayOf(of(key).stream().map(Value::of).toList()))) {
+    if (!Value.of(doc("all", settings)).sameBytes(Value.of(doc("all", of(key))))) {
       Doc id = ledger.selector(key);
       Doc row = Bsons.with(id, "move", ledger.id(), "key", key, "settings", settings);
       try (Session session = ledger.target().session()) {

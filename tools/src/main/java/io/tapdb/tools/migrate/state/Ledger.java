@@ -74,19 +74,18 @@ public record Ledger(Side target, String id) {
 
   /** Makes the next process that takes the move up leave users and roles as they are. */
   public Move leaveUsersOut() {
-    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("users", false))));
+    store("users", false);
     return move();
   }
 
   /** Stores all that the move leaves out from now on. */
   public void exclude(List<String> names) {
-    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("exclude", names))));
+    store("exclude", names);
   }
 
   /** Lets a move go on that was abandoned at its origin before that timestamp. */
   public void beginAgain(long time) {
-    target.write(
-        Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("begun", Value.timestamp(time)))));
+    store("begun", Value.timestamp(time));
   }
 
   /** Whether the move has begun with the data that the target had as an origin. */
@@ -114,7 +113,11 @@ public record Ledger(Side target, String id) {
 
   /** Sets or removes a mark. */
   public void set(Mark mark, boolean value) {
-    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc("marks." + mark, value))));
+    store("marks." + mark, value);
+  }
+
+  private void store(String field, Object value) {
+    target.write(Scope.STATE, update(MOVES, Doc.EMPTY, doc("$set", doc(field, value))));
   }
 
   /** Whether a mark is set. */
