@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bson.BsonValue;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,18 +35,22 @@ class LostClusterTest {
   @AutoClose private Deployment old;
   @AutoClose private Deployment tapdb;
 
-  @Test
-  void theOldClusterTakesOver() throws IOException, InterruptedException {
+  @BeforeEach
+  void startBoth() throws IOException {
     old = new Deployment(Deployment.otherProduct(), directory.resolve("old"), true);
     tapdb = new Deployment(Product.TAPDB, directory.resolve("new"), true);
     old.startSet(1);
     tapdb.startSet(1);
     Expiring.create(old);
     old.run("{create: 'last', capped: true, size: 20000, max: 10}");
-    BsonValue caps = old.run(CAPPED).get("cursor");
     old.run("{createUser: 'ann', pwd: 'secret', roles: ['readWrite']}");
     old.run("{createRole: 'fixer', privileges: [], roles: ['restore'], $db: 'admin'}");
     old.run("{createUser: 'ops', pwd: 'secret', roles: ['fixer'], $db: 'admin'}");
+  }
+
+  @Test
+  void theOldClusterTakesOver() throws IOException, InterruptedException {
+    BsonValue caps = old.run(CAPPED).get("cursor");
     Page page = Page.in(directory, login(old, "the origin"), login(tapdb, "the target"));
     List<String> back = Page.blocks("The way back", 3);
 
