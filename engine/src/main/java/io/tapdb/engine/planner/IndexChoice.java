@@ -164,7 +164,8 @@ final class IndexChoice {
    */
   boolean isNarrow() {
     for (int i = 0; i < index.fields().size() && index.isMultikey(); i++) {
-      if (index.isMultikey(i) && fields.of(i).isEmpty()) {
+      Intervals elements = fields.of(i).isEmpty() ? null : bounds.fields().get(i);
+      if (index.isMultikey(i) && (elements == null || !elements.arePoints())) {
         return false;
       }
     }
@@ -174,7 +175,7 @@ final class IndexChoice {
         // a pattern neither narrows nor tests the keys of a collation
         boolean blind = !index.collation().isSimple() && !keys.isExact();
         boolean ofBranches = fields.of(i).stream().allMatch(each -> each.source() instanceof Or);
-        return (index.isMultikey(i) || blind || ofBranches)
+        return (blind || ofBranches)
             ? keys.arePoints()
             : !keys.areOpen() || ((index.sparse() || index.isPartial()) && !index.isMultikey());
       }

@@ -219,6 +219,12 @@ class QueryWorkTest {
   }
 
   @Test
+  void aRangeInAnArrayBehindAnEqualityCompetesWithAScan() {
+    index("{gone: 1, 'items.v': 1}");
+    examines("{gone: null, 'items.v': {$ne: 10}} | 791 | 0 | 800");
+  }
+
+  @Test
   void eachConditionOnAnArrayIsTried() {
     index("{tags: 1}", "{'items.v': 1}", "{'items.k': 1, 'items.v': 1}");
     examines(
