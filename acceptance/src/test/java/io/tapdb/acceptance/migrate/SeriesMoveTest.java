@@ -86,7 +86,7 @@ class SeriesMoveTest {
     old.set().restart(0);
     old.set().primary();
 
-    try (SteppedMove move = new SteppedMove(old, tapdb, "shop")) {
+    try (SteppedMove move = new SteppedMove(old, tapdb)) {
       assertArrives(move);
       assertThat(move.verified().differences()).isEmpty();
     }
@@ -100,7 +100,7 @@ class SeriesMoveTest {
         .forEach(meta -> insertFar(old, meta));
     List<String> ids = List.of("[1, 2]", "[]", "/a/", "{$a: 1}", "null");
     insert(old, 2 * ids.size(), i -> at(RECENT, "m: " + i % 2 + ", _id: " + ids.get(i / 2)));
-    try (SteppedMove in = new SteppedMove(old, tapdb, "shop")) {
+    try (SteppedMove in = new SteppedMove(old, tapdb)) {
       delete(old, "{m: {$in: ['gone', 0]}}");
       old.run("{update: 's', updates: [{q: {m: 'renamed'}, u: {$set: {m: 2}}, multi: true}]}");
       insertFar(old, "new");
@@ -122,7 +122,7 @@ class SeriesMoveTest {
   @Tag("full")
   void lateMeasurementsShareTheirReads() {
     create("");
-    try (SteppedMove move = new SteppedMove(old, tapdb, "shop")) {
+    try (SteppedMove move = new SteppedMove(old, tapdb)) {
       insert(old, 100, i -> at(RECENT - i * DAY, "m: 0"));
       long before = reads();
       move.catchUp();
@@ -153,7 +153,7 @@ class SeriesMoveTest {
     int buckets = 1000;
     create("");
     insert(old, buckets, i -> at(RECENT + i * DAY, "m: 0, _id: " + i));
-    try (SteppedMove in = new SteppedMove(old, tapdb, "shop");
+    try (SteppedMove in = new SteppedMove(old, tapdb);
         SteppedMove back = in.reversed(tapdb, old)) {
       // the first also looks for measurements without an _id
       bucketsReadFor(back, "{_id: 500}");

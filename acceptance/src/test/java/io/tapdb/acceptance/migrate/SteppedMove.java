@@ -18,23 +18,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The move of one database in the test's own process, which advances only when it is told to. */
+/** A move in the test's own process, which advances only when it is told to. */
 final class SteppedMove implements AutoCloseable {
   /** Those that it has reported, in order. */
   final List<Progress.Phase> phases = new ArrayList<>();
 
   final Mover mover;
-  private final Route route;
+  final Route route;
   private final Ledger ledger;
   private final Lease lease;
   private final Crew crew = new Crew(Double.POSITIVE_INFINITY);
 
-  /** Begins to move a database, and copies it. */
-  SteppedMove(Deployment origin, Deployment target, String database) {
-    this(origin, target, new Scope(new Selection(List.of(database))), List.of());
+  /** Begins to move everything, and copies it. */
+  SteppedMove(Deployment origin, Deployment target) {
+    this(origin, target, List.of());
   }
 
-  private SteppedMove(Deployment origin, Deployment target, Scope scope, List<Copy> copies) {
+  private SteppedMove(Deployment origin, Deployment target, List<Copy> copies) {
+    Scope scope = new Scope(Selection.ALL);
     Side from = new Side("--from", origin.uri());
     Side to = new Side("--to", target.uri());
     Move move = Move.begin(from.identity(), scope, false, 1, from.now(), Set.of());
@@ -49,8 +50,7 @@ final class SteppedMove implements AutoCloseable {
 
   /** The move back, which copies nothing. */
   SteppedMove reversed(Deployment origin, Deployment target) {
-    return new SteppedMove(
-        origin, target, route.scope(), ledger.copies().stream().map(Copy::reversed).toList());
+    return new SteppedMove(origin, target, ledger.copies().stream().map(Copy::reversed).toList());
   }
 
   void catchUp() {

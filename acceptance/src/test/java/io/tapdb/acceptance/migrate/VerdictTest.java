@@ -7,6 +7,7 @@ import io.tapdb.perf.migrate.Move;
 import io.tapdb.perf.node.ToolProcess;
 import io.tapdb.perf.product.Product;
 import io.tapdb.tools.migrate.state.Progress;
+import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class VerdictTest {
 
   @Test
   void whatNoChangeOfTheOriginLeadsToIsCounted() {
-    try (SteppedMove move = new SteppedMove(old, tapdb, "shop")) {
+    try (SteppedMove move = new SteppedMove(old, tapdb)) {
       Verification verification = move.verified();
       assertThat(inThePause(verification)).isEmpty();
 
@@ -69,7 +70,7 @@ class VerdictTest {
 
   @Test
   void anUpdateHasItsWholeTimeSeriesComparedAgain() {
-    try (SteppedMove move = new SteppedMove(old, tapdb, "shop")) {
+    try (SteppedMove move = new SteppedMove(old, tapdb)) {
       Verification verification = move.verified();
 
       // as if the update had also changed a measurement outside of its slices
@@ -81,8 +82,26 @@ class VerdictTest {
   }
 
   @Test
+  void whatOnlyOneSideHasIsNamed() {
+    try (SteppedMove move = new SteppedMove(old, tapdb)) {
+      Verification verification = move.verified();
+      tapdb.run("{create: 'empty', $db: 'more'}");
+      tapdb.run("{create: 'view', viewOn: 'items'}");
+      old.run("{create: 'late'}");
+
+      assertThat(verification.withOverlooked(Difference.ofDefinitions(move.route, false)))
+          .map(each -> each.kind() + " " + each.namespace())
+          .containsExactlyInAnyOrder(
+              "definition more.empty",
+              "definition shop.view",
+              "definition shop.late",
+              "unknown shop.late");
+    }
+  }
+
+  @Test
   void aCollectionThatAppearsLaterIsAPartOfFollowing() {
-    try (SteppedMove move = new SteppedMove(old, tapdb, "shop")) {
+    try (SteppedMove move = new SteppedMove(old, tapdb)) {
       move.phases.clear();
       old.run("{aggregate: 'items', pipeline: [{$out: 'report'}], cursor: {}}");
       move.catchUp();
@@ -107,14 +126,8 @@ class VerdictTest {
             .containsExactly("shop.items equal", "shop.s equal");
 
         tapdb.run("{update: 'items', updates: [{q: {_id: 1}, u: {$set: {planted: 1}}}]}");
-        tapdb.run("{create: 'empty', $db: 'more'}");
-        tapdb.run("{create: 'view', viewOn: 'items'}");
-        ToolProcess verify = move.run("verify", 1);
 
-        assertThat(Move.events(verify, "difference"))
-            .map(each -> each.get("ns"))
-            .contains("more.empty", "shop.view");
-        assertThat(Move.events(verify, "collection").getFirst())
+        assertThat(Move.events(move.run("verify", 1), "collection").getFirst())
             .containsEntry("origin", 2)
             .containsEntry("target", 2)
             .doesNotContainEntry("verdict", "equal");

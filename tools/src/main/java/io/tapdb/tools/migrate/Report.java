@@ -16,10 +16,12 @@ import io.tapdb.tools.migrate.state.Progress;
 import io.tapdb.tools.migrate.verify.Account;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Verification;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the commands print: a bar on a terminal, plain lines, or one JSON object a line. */
 final class Report implements AutoCloseable {
@@ -121,8 +123,14 @@ final class Report implements AutoCloseable {
 
   /** Prints the result of a verification, and returns whether the sides are surely equal. */
   boolean verdict(Verification verification, List<Difference> others) {
-    List<Difference> all =
-        Stream.concat(others.stream(), verification.differences().stream()).toList();
+    List<Difference> all = new ArrayList<>(others);
+    all.addAll(verification.differences());
+    Set<String> differing =
+        all.stream()
+            .filter(Difference::isCertain)
+            .map(Difference::namespace)
+            .collect(Collectors.toSet());
+    all.removeIf(each -> !each.isCertain() && differing.contains(each.namespace()));
     verification.accounts().forEach(this::account);
     Map<String, Integer> named = new HashMap<>();
     for (Difference each : all) {

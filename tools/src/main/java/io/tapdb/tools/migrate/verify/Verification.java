@@ -15,7 +15,6 @@ import io.tapdb.tools.migrate.side.Key;
 import io.tapdb.tools.migrate.side.Waits;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,12 +196,10 @@ public final class Verification {
 
   /** Adds to some differences the collections of the origin that it has not compared. */
   public List<Difference> withOverlooked(List<Difference> found) {
-    Set<String> named = new HashSet<>();
-    accounts().forEach(each -> named.add(each.name().toString()));
-    found.forEach(each -> named.add(each.namespace()));
+    Set<Namespace> counted = accounts().stream().map(Account::name).collect(Collectors.toSet());
     List<Difference> all = new ArrayList<>(found);
     for (Shape each : route.atOrigin().all()) {
-      if (!each.isView() && !named.contains(each.name().toString())) {
+      if (!each.isView() && !counted.contains(each.name())) {
         all.add(new Difference(each.name().toString(), "unknown", "it could not be compared"));
       }
     }
