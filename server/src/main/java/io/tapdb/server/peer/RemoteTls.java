@@ -58,7 +58,12 @@ public interface RemoteTls {
       };
     }
 
-    private SSLContext context() throws IOException {
+    /**
+     * Reads the files for a client that checks the names of hosts itself.
+     *
+     * @throws IOException with a line that names the file and the cause
+     */
+    public SSLContext context() throws IOException {
       TrustManager trust =
           allowInvalidCertificates
               ? Trust.anyCertificate()

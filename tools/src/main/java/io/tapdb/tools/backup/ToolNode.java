@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
@@ -13,25 +12,23 @@ import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.backup.client.RestorePlan;
 import io.tapdb.replica.backup.client.SourceAddress;
-import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
-import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
+import io.tapdb.server.peer.CallsOnly;
 import io.tapdb.server.process.NodeProcess;
+import io.tapdb.tools.definitions.Endpoint;
 import io.tapdb.tools.definitions.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -169,9 +166,7 @@ public final class ToolNode implements Rehearsal.Stage {
     dispatch(database, command, answered::complete);
     Doc reply = answered.join();
     if (Numbers.toDouble(reply.get("ok")) != 1) {
-      ErrorCode code = ErrorCode.of(reply.get("code").int32());
-      throw new TapdbException(
-          code == null ? ErrorCode.OPERATION_FAILED : code, reply.get("errmsg").string());
+      throw Endpoint.error(reply);
     }
     return reply;
   }
@@ -183,30 +178,10 @@ public final class ToolNode implements Rehearsal.Stage {
 
   /** Calls to any address go to this node: to the command's {@code $db}, or else to admin. */
   public Peers peers() {
-    return new Peers() {
+    return new CallsOnly() {
       @Override
       public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
         dispatch(command.has("$db") ? null : "admin", command, listener::replied);
-      }
-
-      @Override
-      public PeerStream open(HostPort to, Doc opening, StreamListener listener) {
-        return Peers.NONE.open(to, opening, listener);
-      }
-
-      @Override
-      public void probe(HostPort to, long timeoutMillis, Consumer<Probe> result) {
-        result.accept(Probe.ACCEPTED);
-      }
-
-      @Override
-      public void onLost(Consumer<HostPort> listener) {
-        // there is no connection that could be lost
-      }
-
-      @Override
-      public void retain(Set<HostPort> members) {
-        // there is no connection to keep
       }
     };
   }

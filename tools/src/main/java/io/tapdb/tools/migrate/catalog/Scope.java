@@ -3,6 +3,7 @@ package io.tapdb.tools.migrate.catalog;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.command.replay.LoggedOperation;
 import io.tapdb.tools.definitions.Selection;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.side.Failure;
@@ -79,8 +80,7 @@ public record Scope(Selection selection, List<String> excluded) {
 
   /** The same for {@code DB.COLLECTION}. */
   public static Namespace named(String full) {
-    int dot = full.indexOf('.');
-    return dot < 0 ? named(full, "") : named(full.substring(0, dot), full.substring(dot + 1));
+    return LoggedOperation.split(full).withoutBuckets();
   }
 
   /** Whether it has that collection or view. */

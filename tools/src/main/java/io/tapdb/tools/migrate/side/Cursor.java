@@ -11,6 +11,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import com.mongodb.CursorType;
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
+import com.mongodb.ReadConcernLevel;
 import com.mongodb.client.AggregateIterable;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.FindIterable;
@@ -77,7 +78,9 @@ public final class Cursor implements AutoCloseable {
     ClientSession own = session.driver();
     MongoDatabase from = session.database(database);
     if (command.has("readConcern")) {
-      from = from.withReadConcern(ReadConcern.MAJORITY);
+      from =
+          from.withReadConcern(
+              new ReadConcern(ReadConcernLevel.fromString(text(command, "readConcern", "level"))));
       long after = number(command, "readConcern", "afterClusterTime");
       own.advanceOperationTime(after == 0 ? null : new BsonTimestamp(after));
     }

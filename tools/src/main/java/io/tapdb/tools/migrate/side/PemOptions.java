@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.side;
 
-import io.tapdb.proto.tls.KeyedCertificate;
-import io.tapdb.proto.tls.Pem;
-import io.tapdb.proto.tls.Trust;
+import io.tapdb.server.peer.RemoteTls;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /** The files for TLS that URIs name for other clients, and that MongoDB's Java driver ignores. */
 final class PemOptions {
@@ -26,17 +21,12 @@ final class PemOptions {
     if (caFile.isEmpty() && own.isEmpty()) {
       return Optional.empty();
     }
+    String password = option(uri, "tlsCertificateKeyFilePassword").orElse(null);
     try {
-      String password = option(uri, "tlsCertificateKeyFilePassword").orElse(null);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          own.isEmpty()
-              ? null
-              : new KeyManager[] {KeyedCertificate.read(own.get(), password).keyManager()},
-          caFile.isEmpty() ? null : new TrustManager[] {Trust.of(Pem.certificates(caFile.get()))},
-          null);
-      return Optional.of(context);
-    } catch (IOException | GeneralSecurityException unusable) {
+      return Optional.of(
+          new RemoteTls.Files(caFile.orElse(null), own.orElse(null), password, false, false)
+              .context());
+    } catch (IOException unusable) {
       throw Failure.lasting(unusable.getMessage());
     }
   }
