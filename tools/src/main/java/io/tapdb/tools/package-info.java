@@ -5,8 +5,9 @@
  *
  * <p>{@code backup} is {@code tapdb backup} and {@code tapdb restore}, {@code definitions} the
  * definitions of collections and settings that those carry over, {@code dump} the output of {@code
- * mongodump}, {@code migrate} moves from MongoDB and back, {@code inspect} reads the data directory
- * of a stopped node, and {@code user} resets a password in it.
+ * mongodump}, {@code oplog} reads MongoDB's oplog, {@code migrate} moves from MongoDB and back,
+ * {@code inspect} reads the data directory of a stopped node, and {@code user} resets a password in
+ * it.
  *
  * <p>To add a tool:
  *
