@@ -15,6 +15,7 @@ import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.move.Mover;
 import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Cursor;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
@@ -205,9 +206,14 @@ class MigrateCommandTest {
 
       origin.client().ok("{createIndexes: 'timed', indexes: [{key: {a: 1}, name: 'a'}]}");
       Doc slow =
-          Json.parse("{failCommands: ['createIndexes'], blockConnection: true, blockTimeMS: 2500}");
+          Json.parse(
+              "{failCommands: ['createIndexes', 'getMore'], blockConnection: true, blockTimeMS: 2500}");
       plain.admin(doc("configureFailPoint", "failCommand", "mode", "alwaysOn", "data", slow));
       Waits.insist(unheard, () -> follow(from, ledger, any -> {}));
+      String stream = "{aggregate: 1, pipeline: [{$changeStream: {}}], tailable: true}";
+      try (Cursor changes = to.open("idle", Json.parse(stream))) {
+        assertThat(changes.next()).isEmpty();
+      }
       plain.admin(doc("configureFailPoint", "failCommand", "mode", "off"));
 
       assertThat(plain.all("test", doc("listIndexes", "timed"))).hasSize(2);

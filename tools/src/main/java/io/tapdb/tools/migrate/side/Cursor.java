@@ -76,7 +76,7 @@ public final class Cursor implements AutoCloseable {
 
   private MongoIterable<RawBsonDocument> request() {
     ClientSession own = session.driver();
-    MongoDatabase from = session.database(database);
+    MongoDatabase from = session.database(database, command);
     if (command.has("readConcern")) {
       from =
           from.withReadConcern(
@@ -106,7 +106,7 @@ public final class Cursor implements AutoCloseable {
             .limit((int) number(command, "limit"))
             .batchSize((int) number(command, "batchSize"));
     if (command.has("tailable")) {
-      find.cursorType(CursorType.TailableAwait).maxAwaitTime(awaitMillis(from), MILLISECONDS);
+      find.cursorType(CursorType.TailableAwait).maxAwaitTime(AWAIT_MILLIS, MILLISECONDS);
     }
     return from.getTimeout(MILLISECONDS) == null ? find : find.timeoutMode(TimeoutMode.ITERATION);
   }
@@ -123,7 +123,7 @@ public final class Cursor implements AutoCloseable {
     if (command.has("tailable")) {
       aggregate
           .batchSize((int) number(command, "batchSize"))
-          .maxAwaitTime(awaitMillis(from), MILLISECONDS);
+          .maxAwaitTime(AWAIT_MILLIS, MILLISECONDS);
     }
     return from.getTimeout(MILLISECONDS) == null
         ? aggregate
@@ -140,11 +140,6 @@ public final class Cursor implements AutoCloseable {
 
   private RawBsonDocument option(String name) {
     return command.has(name) ? raw(command.get(name).doc()) : null;
-  }
-
-  private static long awaitMillis(MongoDatabase from) {
-    Long timeout = from.getTimeout(MILLISECONDS);
-    return timeout == null || timeout == 0 ? AWAIT_MILLIS : Math.min(AWAIT_MILLIS, timeout / 2);
   }
 
   /** Hands over all results, and closes. */

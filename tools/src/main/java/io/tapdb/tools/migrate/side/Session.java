@@ -41,12 +41,14 @@ public final class Session implements AutoCloseable {
   private final Side side;
   private final MongoClient client;
   private final ClientSession session;
-  private final boolean isPatient;
 
-  Session(Side side, MongoClient client, boolean isPatient) {
+  /** The limit of a request: 0 for none, and null if only the silence of its socket ends it. */
+  private final Long timeoutMillis;
+
+  Session(Side side, MongoClient client, Long timeoutMillis) {
     this.side = side;
     this.client = client;
-    this.isPatient = isPatient;
+    this.timeoutMillis = timeoutMillis;
     this.session = client.startSession();
   }
 
@@ -54,10 +56,18 @@ public final class Session implements AutoCloseable {
     return session;
   }
 
-  MongoDatabase database(String name) {
+  /**
+   * The database for a command. The driver's timeout would replace the command's own limit or its
+   * wait for changes, and would count a whole transaction as one request.
+   */
+  MongoDatabase database(String name, Doc command) {
     side.requireAllowed();
-    MongoDatabase usual = client.getDatabase(name);
-    return isPatient ? usual.withTimeout(0, TimeUnit.MILLISECONDS) : usual;
+    boolean isExempt =
+        command.has("maxTimeMS") || command.has("tailable") || session.hasActiveTransaction();
+    MongoDatabase untimed = client.getDatabase(name);
+    return timeoutMillis == null || isExempt
+        ? untimed
+        : untimed.withTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
   }
 
   /** What {@code killSessions} calls it. */
@@ -77,16 +87,10 @@ public final class Session implements AutoCloseable {
 
   /** Runs a command; it fails also if a statement does, unless with a harmless code. */
   public Doc run(String database, Doc command, ErrorCode... harmless) {
-    MongoDatabase on = database(database);
-    Doc sent = command;
-    if (command.has("maxTimeMS") && on.getTimeout(TimeUnit.MILLISECONDS) != null) {
-      // the driver writes this field itself then
-      on = on.withTimeout(number(command, "maxTimeMS"), TimeUnit.MILLISECONDS);
-      sent = command.without("maxTimeMS");
-    }
+    MongoDatabase on = database(database, command);
     Doc reply;
     try {
-      reply = bytes(on.runCommand(session, raw(sent), RawBsonDocument.class));
+      reply = bytes(on.runCommand(session, raw(command), RawBsonDocument.class));
     } catch (MongoException thrown) {
       throw Failure.of(describe(database, command), thrown);
     }

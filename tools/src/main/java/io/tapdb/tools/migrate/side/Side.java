@@ -106,12 +106,15 @@ public final class Side implements AutoCloseable {
     }
   }
 
+  /** The client has no {@code timeoutMS}, since a {@link Session} decides for each request. */
   private MongoClient connect() {
+    String untimed =
+        uri.getConnectionString().replaceAll("(?i)(?<=[?&;])timeoutMS=[^&;]*[&;]?", "");
     MongoClientSettings.Builder settings =
         MongoClientSettings.builder()
             .applicationName("tapdb migrate")
             .applyToSocketSettings(socket -> socket.readTimeout(SILENCE_SECONDS, TimeUnit.SECONDS))
-            .applyConnectionString(uri)
+            .applyConnectionString(uri.getTimeout() == null ? uri : new ConnectionString(untimed))
             .readPreference(ReadPreference.primary())
             .readConcern(ReadConcern.DEFAULT)
             .addCommandListener(replies);
@@ -188,12 +191,12 @@ public final class Side implements AutoCloseable {
 
   /** Opens a session. */
   public Session session() {
-    return new Session(this, client, false);
+    return new Session(this, client, uri.getTimeout());
   }
 
   /** Opens a session for commands that may take hours, whatever timeouts the URI has. */
   public Session patientSession() {
-    return new Session(this, client, true);
+    return new Session(this, client, 0L);
   }
 
   /** Runs a command. */
