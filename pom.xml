@@ -51,7 +51,7 @@
     <!-- Indexes store what these two compute: see StoredTermsTest and StoredCellsTest before an upgrade. -->
     <lucene.version>10.6.0</lucene.version>
     <s2-geometry.version>2.0.0</s2-geometry.version>
-    <!-- Indexes store its sort keys: see docs/collation.md before changing the version. -->
+    <!-- Indexes store its sort keys: see docs/use/collation.md before changing the version. -->
     <icu4j.version>79.1</icu4j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>

@@ -94,7 +94,7 @@ stop_service
 say files
 stat -c '%a %U %n' /var/lib/tapdb
 docs=$(tapdb --help | sed -n 's/.* examples are in //p')
-ls "$docs"/{README.md,copyright,docs/installing.md}
+ls "$docs"/{README.md,copyright,docs/start/installing.md}
 env -i PATH=/usr/bin:/bin "$docs/examples/nightly-sync/sync.sh" --no-such-option b c d 2>&1 || true
 
 say rotation

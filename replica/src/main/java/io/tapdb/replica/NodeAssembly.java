@@ -151,7 +151,7 @@ final class NodeAssembly {
     if (members.hosts().size() > 1 && !ports.process().transport().allowsOtherMembers()) {
       throw new IOException(
           "with --auth, a member of a set with several members needs --keyFile or x.509; see"
-              + " docs/tls.md");
+              + " docs/operate/tls.md");
     }
   }
 

@@ -65,7 +65,7 @@ class EmbeddedAsDependencyTest {
   @Tag("soak")
   void springBootHasItsOwnVersionsOfTheLibraries(Packages packages) throws IOException {
     installTheJar(packages);
-    testExample("docs/embedded.md", "embedded-spring");
+    testExample("docs/use/embedded.md", "embedded-spring");
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonNull;
 import org.bson.BsonString;
 
-/** All the ways in which a request may cost more. Each quotes {@code docs/indexes.md}. */
+/** All the ways in which a request may cost more. Each quotes {@code docs/use/indexes.md}. */
 record CostTolerance(String quote, Predicate<Excess> test) {
   /** Sends further requests to both servers. */
   interface Probe {

@@ -97,10 +97,10 @@ class RepliesTest {
   @Test
   void everyToleranceIsDocumented() throws IOException {
     String differences =
-        section("compatibility.md", "## What differs")
-            + section("commands.md", "### The oplog")
-            + section("change-streams.md", "## Differences from MongoDB")
-            + section("collation.md", "## Limits and versions");
+        section("reference/compatibility.md", "## What differs")
+            + section("reference/commands.md", "### The oplog")
+            + section("use/change-streams.md", "## Differences from MongoDB")
+            + section("use/collation.md", "## Limits and versions");
     assertThat(
             Stream.concat(
                 Stream.concat(Tolerance.ALL.stream(), Tolerance.AROUND.stream())
@@ -113,7 +113,7 @@ class RepliesTest {
 
   @Test
   void everyHigherCostIsDocumented() throws IOException {
-    assertThat(section("indexes.md", "## Where a query reads more than in MongoDB"))
+    assertThat(section("use/indexes.md", "## Where a query reads more than in MongoDB"))
         .contains(CostTolerance.ALL.stream().map(CostTolerance::quote).toList());
   }
 }

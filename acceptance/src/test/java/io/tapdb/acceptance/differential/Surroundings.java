@@ -16,7 +16,7 @@ import org.bson.BsonValue;
 /**
  * Observes what programs read around the result of a command, while a {@link SecondWriter} writes:
  * its records in the profile, its oplog entries, its time against its change events, and the listed
- * definitions. What {@code docs/commands.md} describes as a server's own is left out.
+ * definitions. What {@code docs/reference/commands.md} describes as a server's own is left out.
  */
 final class Surroundings implements AutoCloseable {
   private static final List<String> COUNTS =

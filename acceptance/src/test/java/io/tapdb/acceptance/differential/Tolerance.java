@@ -19,7 +19,7 @@ import org.bson.types.Decimal128;
 
 /**
  * All the ways in which answers may differ. Each quotes its line under "What differs" in {@code
- * docs/compatibility.md}, or in a section that is linked there.
+ * docs/reference/compatibility.md}, or in a section that is linked there.
  *
  * @param commands found in the text of the commands that it applies to
  */

@@ -31,7 +31,7 @@ final class Example implements AutoCloseable {
   private static final String ROLES =
       "[{role: \"read\", db: \"shop\"}, {role: \"readWrite\", db: \"reports\"}]";
 
-  private final String page = Files.readString(ROOT.resolve("docs/integrations.md"));
+  private final String page = Files.readString(ROOT.resolve("docs/use/integrations.md"));
   private final Map<String, String> replacements = new HashMap<>();
   private final List<Terminal> terminals = new ArrayList<>();
   private final Path directory;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Runs the examples for Spark and Kafka with the commands of {@code docs/integrations.md}. Maven
- * has to download both, so these tests have a profile of their own, {@code clients}.
+ * Runs the examples for Spark and Kafka with the commands of {@code docs/use/integrations.md}.
+ * Maven has to download both, so these tests have a profile of their own, {@code clients}.
  */
 package io.tapdb.acceptance.integrations;

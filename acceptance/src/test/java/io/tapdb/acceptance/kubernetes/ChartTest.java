@@ -90,7 +90,7 @@ class ChartTest {
         .succeeded();
 
     assertThat(rules.toString()).contains("< 170 * 3600").doesNotContain("job=\"tapdb\"");
-    String page = Files.readString(Programs.PROJECT.resolve("docs/metrics.md"));
+    String page = Files.readString(Programs.PROJECT.resolve("docs/operate/metrics.md"));
     for (Manifest rule : rules.at("groups/0/rules").items()) {
       assertThat(page).contains("`" + rule.text("alert") + "`");
       for (String word : rule.text("expr").split("\\W+")) {

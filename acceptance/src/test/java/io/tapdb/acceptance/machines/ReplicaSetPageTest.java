@@ -16,12 +16,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: who follows docs/replica-set.md gets a set, and can change it. Method: every line of the
- * page is typed, in its order, on machines with the addresses of the page.
+ * Goal: who follows docs/operate/replica-set.md gets a set, and can change it. Method: every line
+ * of the page is typed, in its order, on machines with the addresses of the page.
  */
 @Tag("release")
 class ReplicaSetPageTest {
-  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/replica-set.md");
+  private static final Path PAGE =
+      Path.of(System.getProperty("tapdb.root"), "docs/operate/replica-set.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
   private static final String ON = "# on ";
   private static final String FIRST = "10.0.0.11";

@@ -16,12 +16,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: an operator who follows docs/security.md gets a set with roles and TLS. Method: its blocks,
- * and the one of docs/tls.md that it refers to, are typed into one bash, on a machine of its own
- * whose ports are free.
+ * Goal: an operator who follows docs/operate/security.md gets a set with roles and TLS. Method: its
+ * blocks, and the one of docs/operate/tls.md that it refers to, are typed into one bash, on a
+ * machine of its own whose ports are free.
  */
 class SecurityPageTest {
-  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/security.md");
+  private static final Path PAGE =
+      Path.of(System.getProperty("tapdb.root"), "docs/operate/security.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
   private static final String CERTIFICATES = "Run the commands under [Certificates](tls.md";
   private static final String PASSWORD = "pass@word:of/the page";

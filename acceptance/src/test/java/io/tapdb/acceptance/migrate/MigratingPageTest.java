@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: the ways of docs/migrating.md work. Method: its shell blocks are typed as they stand, each
- * in a terminal of its own. The offline way needs MongoDB's tools.
+ * Goal: the ways of docs/start/migrating.md work. Method: its shell blocks are typed as they stand,
+ * each in a terminal of its own. The offline way needs MongoDB's tools.
  */
 @Tag("release")
 class MigratingPageTest {

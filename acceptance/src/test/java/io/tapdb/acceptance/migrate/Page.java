@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Types the shell blocks of docs/migrating.md as they stand, each in a terminal of its own. */
+/**
+ * Types the shell blocks of docs/start/migrating.md as they stand, each in a terminal of its own.
+ */
 record Page(Path directory, String oldUri, String newUri) {
-  private static final Path FILE = Path.of(System.getProperty("tapdb.root"), "docs/migrating.md");
+  private static final Path FILE =
+      Path.of(System.getProperty("tapdb.root"), "docs/start/migrating.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
 
   /** Puts the program {@code tapdb} into the directory. */

@@ -42,7 +42,7 @@ class PackagesTest {
     pages.removeIf(page -> page.startsWith(top.resolve("runtime")));
 
     assertThat(help).contains("examples are in " + top + "\n");
-    assertThat(pages).contains(top.resolve("README.md"), top.resolve("docs/installing.md"));
+    assertThat(pages).contains(top.resolve("README.md"), top.resolve("docs/start/installing.md"));
     for (Path page : pages) {
       for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
         assertThat(page.resolveSibling(link.group(1))).as("a link of %s", page).exists();

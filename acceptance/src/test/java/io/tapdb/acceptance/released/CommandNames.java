@@ -144,7 +144,7 @@ final class CommandNames {
             .flatMap(set -> WORDS.matcher(set).results())
             .forEach(word -> words.add(word.group(1)));
       }
-      ROWS.matcher(Files.readString(Released.ROOT.resolve("docs/commands.md")))
+      ROWS.matcher(Files.readString(Released.ROOT.resolve("docs/reference/commands.md")))
           .results()
           .flatMap(row -> QUOTED.matcher(row.group()).results())
           .forEach(word -> words.add(word.group(1)));

@@ -21,14 +21,16 @@ final class DocNames {
 
   static Set<String> today() throws IOException {
     Set<String> today = new TreeSet<>();
-    add("compatibility", WORKS, today);
-    add("configuration", ROW, today);
-    add("metrics", ROW, today);
+    add("reference", "compatibility", WORKS, today);
+    add("reference", "configuration", ROW, today);
+    add("operate", "metrics", ROW, today);
     return today;
   }
 
-  private static void add(String page, Pattern row, Set<String> today) throws IOException {
-    List<String> lines = Files.readAllLines(Released.ROOT.resolve("docs/" + page + ".md"));
+  private static void add(String folder, String page, Pattern row, Set<String> today)
+      throws IOException {
+    List<String> lines =
+        Files.readAllLines(Released.ROOT.resolve("docs/" + folder + "/" + page + ".md"));
     String section = "";
     for (String line : lines) {
       if (row == WORKS && line.startsWith("## ")) {

@@ -24,15 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: {@code docs/compatibility.md} is correct. Method: runs the sample of each table row on a
- * {@link SampleNode} through the official driver. The results are written to {@code
+ * Goal: {@code docs/reference/compatibility.md} is correct. Method: runs the sample of each table
+ * row on a {@link SampleNode} through the official driver. The results are written to {@code
  * target/compatibility.md}: if the test fails because the behavior was changed on purpose, copy
  * that file over the page.
  */
 @Tag("full")
 class CompatibilityTest {
   private static final Path ROOT = Path.of(System.getProperty("tapdb.root"));
-  private static final Path PAGE = ROOT.resolve("docs/compatibility.md");
+  private static final Path PAGE = ROOT.resolve("docs/reference/compatibility.md");
   private static final Pattern ROW = Pattern.compile("\\| `(.+?)` \\| (.+?) \\| `(.+)` \\|");
 
   /**

@@ -76,7 +76,7 @@ class DocsOnNodeTest {
 
   @Test
   void theExamplesOfTheDriversPageAreAProgramThatRuns() throws Exception {
-    String examples = String.join("", Docs.blocks(page("docs/driver.md"), "java"));
+    String examples = String.join("", Docs.blocks(page("docs/use/driver.md"), "java"));
     String program =
         """
         try (TapClient client = TapClient.connect("tapdb://127.0.0.1:27017")) {
@@ -89,7 +89,7 @@ class DocsOnNodeTest {
 
   @Test
   void theDriverCreatesTheTimeSeriesOfItsPage() throws Exception {
-    run("Series", Docs.blocks(page("docs/time-series.md"), "java").getFirst());
+    run("Series", Docs.blocks(page("docs/use/time-series.md"), "java").getFirst());
     assertThat(client.database("shop").runCommand(new Document("collStats", "prices")))
         .containsKey("timeseries");
   }
@@ -100,12 +100,12 @@ class DocsOnNodeTest {
     for (String collection : List.of("checking", "savings")) {
       bank.collection(collection).insertOne(new Document("_id", 1).append("balance", 500));
     }
-    String example = Docs.blocks(page("docs/transactions.md"), "java").getFirst();
+    String example = Docs.blocks(page("docs/use/transactions.md"), "java").getFirst();
     assertThat(run("Transfer", example)).isEmpty();
     assertThat(bank.collection("checking").findOne(new Document())).containsEntry("balance", 400);
     assertThat(bank.collection("savings").findOne(new Document())).containsEntry("balance", 600);
 
-    run("OfficialTransfer", Docs.blocks(page("docs/transactions.md"), "java").get(1));
+    run("OfficialTransfer", Docs.blocks(page("docs/use/transactions.md"), "java").get(1));
     assertThat(bank.collection("checking").findOne(new Document())).containsEntry("balance", 300);
     assertThat(bank.collection("savings").findOne(new Document())).containsEntry("balance", 700);
   }
@@ -115,7 +115,7 @@ class DocsOnNodeTest {
     TapDatabase shop = client.database("shop");
     TapCollection<Document> stock = shop.collection("stock");
     stock.insertOne(new Document("_id", 1).append("name", "Red Apple"));
-    String example = Docs.blocks(page("docs/change-streams.md"), "java").getFirst();
+    String example = Docs.blocks(page("docs/use/change-streams.md"), "java").getFirst();
     try (ExecutorService programs = Executors.newSingleThreadExecutor()) {
       Future<List<String>> first = programs.submit(() -> run("Search", example));
       awaitFound(shop, "apple", 1);

@@ -81,7 +81,7 @@ class DocsTest {
       "server/src/main/java/io/tapdb/server/config/SecuritySetting.java";
 
   /** This page names JavaScript types. */
-  private static final String SHELL_PAGE = "docs/shell.md";
+  private static final String SHELL_PAGE = "docs/use/shell.md";
 
   private static List<Source> pages;
   private static Map<String, Set<String>> types;
@@ -166,7 +166,7 @@ class DocsTest {
       }
     }
     assertThat(classes).contains("TapClient", "TapWriteResult", "TapReadConcern", "TapQuery");
-    assertThat(Docs.found(source("docs/driver.md"), "\\b(Tap[A-Z]\\w+)")).containsAll(classes);
+    assertThat(Docs.found(source("docs/use/driver.md"), "\\b(Tap[A-Z]\\w+)")).containsAll(classes);
   }
 
   @Test
@@ -175,13 +175,13 @@ class DocsTest {
     assertThat(sample.replaceAll("(?m)^ +", ""))
         .contains(Docs.blocks(source("README.md"), "java").getFirst().replaceAll("(?m)^ +", ""));
     Set<String> version = Docs.found(source("driver/pom.xml"), "(?s)<parent>.*<version>(.*?)</");
-    for (String page : List.of("README.md", "docs/driver.md", "driver/sample/pom.xml")) {
+    for (String page : List.of("README.md", "docs/use/driver.md", "driver/sample/pom.xml")) {
       assertThat(Docs.found(source(page), "tapdb-driver(?:</artifactId>\\s*<version>|:)([\\w.-]+)"))
           .as(page)
           .isEqualTo(version);
     }
     for (String page :
-        List.of("README.md", "docs/embedded.md", "examples/embedded-junit/pom.xml")) {
+        List.of("README.md", "docs/use/embedded.md", "examples/embedded-junit/pom.xml")) {
       assertThat(
               Docs.found(source(page), "tapdb-embedded(?:</artifactId>\\s*<version>|:)([\\w.-]+)"))
           .as(page)
@@ -200,7 +200,7 @@ class DocsTest {
     options.addAll(Docs.found(source(SECURITY_SETTINGS), "\"(--\\w+)\""));
     options.add("--noauth");
     assertThat(options).contains("--dbpath", "--port", "--setParameter");
-    assertDescribed("docs/configuration.md", "## Options of start", options);
+    assertDescribed("docs/reference/configuration.md", "## Options of start", options);
   }
 
   @Test
@@ -224,7 +224,7 @@ class DocsTest {
     Source ignored = source("server/src/main/java/io/tapdb/server/config/IgnoredKeys.java");
     keys.addAll(Docs.found(ignored, "\"([a-z]\\w+(?:\\.\\w+)+)\""));
     keys.add("setParameter.NAME");
-    assertDescribed("docs/configuration.md", "## Configuration file", keys);
+    assertDescribed("docs/reference/configuration.md", "## Configuration file", keys);
   }
 
   @Test
@@ -232,12 +232,12 @@ class DocsTest {
     Source code = source("replica/src/main/java/io/tapdb/replica/parameter/Parameters.java");
     Set<String> names = Docs.found(code, "Parameter\\.\\w+\\(\\s*\"(\\w+)\"");
     assertThat(names).contains("ttlMonitorSleepSecs", "syncdelay");
-    assertDescribed("docs/configuration.md", "## Parameters", names);
+    assertDescribed("docs/reference/configuration.md", "## Parameters", names);
   }
 
   @Test
   void everyCommandIsDescribedWithItsFields() throws IOException {
-    Source page = source("docs/commands.md");
+    Source page = source("docs/reference/commands.md");
     Set<String> described = Docs.found(page, "(?m)^### (\\w+)$");
     Set<String> commands = new TreeSet<>();
     for (Source code : Source.under(ROOT.resolve("replica/src/main"))) {
@@ -245,12 +245,12 @@ class DocsTest {
         commands.add(name);
         Set<String> fields = fields(code);
         if (!fields.isEmpty() && described.contains(name)) {
-          assertDescribed("docs/commands.md", "### " + name, fields);
+          assertDescribed("docs/reference/commands.md", "### " + name, fields);
         }
       }
     }
     assertThat(commands).contains("insert", "find", "validate");
-    assertSame("docs/commands.md: a section \"### NAME\"", described, commands);
+    assertSame("docs/reference/commands.md: a section \"### NAME\"", described, commands);
   }
 
   /** The table below a heading must have a row for each of these names, and no others. */

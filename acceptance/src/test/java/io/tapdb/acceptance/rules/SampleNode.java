@@ -29,8 +29,9 @@ import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
 /**
- * A set of one member on which the samples of {@code docs/compatibility.md} run. It has all that a
- * supported command needs to succeed, so that an error means that a sample is unsupported.
+ * A set of one member on which the samples of {@code docs/reference/compatibility.md} run. It has
+ * all that a supported command needs to succeed, so that an error means that a sample is
+ * unsupported.
  */
 final class SampleNode implements AutoCloseable {
   private static final String CLIENT_SUBJECT = "CN=client,O=Samples";

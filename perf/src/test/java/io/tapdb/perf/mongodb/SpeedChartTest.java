@@ -43,7 +43,7 @@ class SpeedChartTest {
     Path root = Path.of(System.getProperty("tapdb.root"));
     List<String> results = Files.readAllLines(root.resolve("perf/results/mongodb.txt"));
 
-    assertThat(root.resolve("docs/mongodb.svg"))
+    assertThat(root.resolve("docs/pictures/mongodb.svg"))
         .as("run perf/bench chart")
         .hasContent(SpeedChart.svg(SpeedChart.bars(results)));
   }

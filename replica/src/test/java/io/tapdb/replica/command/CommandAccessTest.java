@@ -22,8 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The privileges that commands declare. {@code docs/privileges.md} lists them all: a change there
- * is a change of who may do what, and is reviewed as such.
+ * The privileges that commands declare. {@code docs/reference/privileges.md} lists them all: a
+ * change there is a change of who may do what, and is reviewed as such.
  */
 class CommandAccessTest {
   private static final Set<Action> CHANGES =
@@ -71,7 +71,7 @@ class CommandAccessTest {
   }
 
   private static List<String> reviewed() throws IOException {
-    Path page = Path.of(System.getProperty("tapdb.root"), "docs", "privileges.md");
+    Path page = Path.of(System.getProperty("tapdb.root"), "docs/reference/privileges.md");
     return Files.readAllLines(page).stream()
         .dropWhile(line -> !line.equals("## Commands"))
         .filter(line -> line.startsWith("| `"))

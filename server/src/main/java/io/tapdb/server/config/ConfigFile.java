@@ -145,6 +145,6 @@ public record ConfigFile(
         ConfigKeys.similar(key)
             .or(() -> ConfigKeys.misplaced(key))
             .map(similar -> "; did you mean " + similar + "?")
-            .orElse("; the keys are listed in docs/configuration.md"));
+            .orElse("; the keys are listed in docs/reference/configuration.md"));
   }
 }

@@ -72,7 +72,8 @@ final class MongodOptionsTest {
 
   @Test
   void everyOptionHasAKnownKeyAndIsInTheManual() throws IOException {
-    Path page = Path.of(System.getProperty("user.dir")).resolveSibling("docs/configuration.md");
+    Path page =
+        Path.of(System.getProperty("user.dir")).resolveSibling("docs/reference/configuration.md");
     String manual = Files.readString(page);
     for (String option : MongodOptions.names()) {
       String key = MongodOptions.key(option, "");

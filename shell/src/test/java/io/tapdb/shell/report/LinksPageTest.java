@@ -141,7 +141,7 @@ class LinksPageTest {
   @Order(1)
   void theSessionPrintsWhatThePageShows() throws IOException {
     List<MatchResult> lines =
-        TYPED.matcher(section("links.md", "A first session")).results().toList();
+        TYPED.matcher(section("replicate/links.md", "A first session")).results().toList();
     assertThat(lines).hasSizeGreaterThan(7);
     for (MatchResult line : lines) {
       String typed = line.group(2);
@@ -197,7 +197,7 @@ class LinksPageTest {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
     List<MatchResult> rows =
-        ROW.matcher(section("migrating.md", "Coming from NATS JetStream")).results().toList();
+        ROW.matcher(section("start/migrating.md", "Coming from NATS JetStream")).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
     for (MatchResult row : rows) {
       engine.eval("var last = " + row.group(2).replace("127.0.0.1:27117", node.host()), "page");

@@ -176,7 +176,7 @@ class ClusterReplicationPageTest {
 
   /** The lines of a section that are typed into a shell, each with its side and its output. */
   private static List<MatchResult> session(String heading) throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/cluster-replication.md"));
+    String page = Files.readString(ROOT.resolve("docs/replicate/cluster-replication.md"));
     int begin = page.indexOf("\n## " + heading);
     int end = page.indexOf("\n## ", begin + 1);
     return TYPED.matcher(page.substring(begin, end < 0 ? page.length() : end)).results().toList();
@@ -254,7 +254,7 @@ class ClusterReplicationPageTest {
   void eachRowOfTheTableDoesWhatItSays() throws IOException {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
-    String page = Files.readString(ROOT.resolve("docs/migrating.md"));
+    String page = Files.readString(ROOT.resolve("docs/start/migrating.md"));
     List<MatchResult> rows =
         ROW.matcher(page.substring(page.indexOf("## Coming from DolphinDB"))).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
@@ -273,7 +273,7 @@ class ClusterReplicationPageTest {
   /** The parameters that {@code cluster start} keeps for the set b after all steps of the page. */
   private static String[] startOptionsOfReplica() throws IOException {
     Map<String, String> kept = new LinkedHashMap<>();
-    Files.readAllLines(ROOT.resolve("docs/cluster-replication.md")).stream()
+    Files.readAllLines(ROOT.resolve("docs/replicate/cluster-replication.md")).stream()
         .filter(line -> line.startsWith("$ ./tapdb cluster start --dir b"))
         .flatMap(line -> Pattern.compile("--setParameter ((\\w+)=\\S*)").matcher(line).results())
         .forEach(parameter -> kept.put(parameter.group(2), "--setParameter=" + parameter.group(1)));

@@ -77,7 +77,7 @@ class MongoshAnswersTest {
 
   @Test
   void theExampleOfTheManualWorks() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/shell.md"));
+    String page = Files.readString(ROOT.resolve("docs/use/shell.md"));
     int from = page.indexOf("const fs =");
     Files.writeString(directory.resolve("stock.json"), "[{\"at\": {\"$date\": 5}}]");
     engine.eval("process.env.APP_PASSWORD = 'x'", "test");
@@ -97,7 +97,7 @@ class MongoshAnswersTest {
             .flatMap(columns -> BsonArray.parse(columns[2]).stream())
             .map(name -> "`" + name.asString().getValue() + "`")
             .toList();
-    assertThat(Files.readString(ROOT.resolve("docs/shell.md"))).contains(lacking);
+    assertThat(Files.readString(ROOT.resolve("docs/use/shell.md"))).contains(lacking);
   }
 
   @ParameterizedTest

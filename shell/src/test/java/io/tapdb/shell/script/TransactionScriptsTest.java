@@ -69,7 +69,7 @@ class TransactionScriptsTest {
 
   @Test
   void theExampleOfTheDocsWorks() throws Exception {
-    String page = Files.readString(Path.of(System.getProperty("tapdb.root"), "docs/shell.md"));
+    String page = Files.readString(Path.of(System.getProperty("tapdb.root"), "docs/use/shell.md"));
     Matcher example = Pattern.compile("(?s)```js\\n(.*?)```").matcher(page);
     assertThat(example.find()).isTrue();
     engine.eval("{" + example.group(1) + "}", "example");

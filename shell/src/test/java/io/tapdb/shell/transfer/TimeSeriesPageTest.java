@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("full")
 class TimeSeriesPageTest {
-  private static final Path PAGE = Path.of(System.getProperty("tapdb.root"), "docs/time-series.md");
+  private static final Path PAGE =
+      Path.of(System.getProperty("tapdb.root"), "docs/use/time-series.md");
   private static final Pattern TYPED =
       Pattern.compile("(?m)^(?:\\$|test>) (.*)\\n((?:(?!\\$ |test> |```).*\\n)*+)");
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
     name = "migrate",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Moves a running MongoDB into TapDB, or back; see docs/migrating.md.")
+    description = "Moves a running MongoDB into TapDB, or back; see docs/start/migrating.md.")
 public final class MigrateCommand {
   @Spec private CommandSpec spec;
 

@@ -89,7 +89,7 @@ final class Rights {
     return missing.isEmpty() || !hasLogin()
         ? Optional.empty()
         : Optional.of(
-            "the login at %s lacks %s on %s; docs/migrating.md lists the roles that it needs"
+            "the login at %s lacks %s on %s; docs/start/migrating.md lists the roles that it needs"
                 .formatted(
                     side, String.join(", ", missing), name.isEmpty() ? "all databases" : name));
   }

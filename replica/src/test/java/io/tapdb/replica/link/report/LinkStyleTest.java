@@ -18,7 +18,7 @@ class LinkStyleTest {
   @Test
   void eachColourIsThatOfTheLightConsoleAndOfThePicture() throws IOException {
     String console = Files.readString(ROOT.resolve(COLOURS));
-    String picture = Files.readString(ROOT.resolve("docs/replication.svg"));
+    String picture = Files.readString(ROOT.resolve("docs/pictures/replication.svg"));
     for (LinkStyle style : LinkStyle.values()) {
       String variable = "--link-" + style.name().toLowerCase(Locale.ROOT) + ":";
       assertThat(console.lines().filter(line -> line.contains(variable)))

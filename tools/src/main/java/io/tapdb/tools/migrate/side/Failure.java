@@ -79,7 +79,7 @@ public final class Failure extends RuntimeException {
             : thrown.getMessage();
     if (thrown.getCode() == ErrorCode.UNAUTHORIZED.code()) {
       // MongoDB repeats the command, which may hold documents or the hashes of passwords
-      reason = "not authorized (13); docs/migrating.md lists the roles that the login needs";
+      reason = "not authorized (13); docs/start/migrating.md lists the roles that the login needs";
     }
     boolean passes =
         PassingError.isAny(thrown.getCode())
