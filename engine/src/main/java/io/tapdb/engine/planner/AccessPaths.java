@@ -126,6 +126,11 @@ final class AccessPaths {
     if (ids.size() > (scope.spec().sort() != null ? 1 : spares ? FEW_IDS : Integer.MAX_VALUE)) {
       return null;
     }
+    for (Predicates.Predicate each : on) {
+      if (each != listed && each.byBytes() == listed.byBytes()) {
+        ids.removeIf(id -> !each.intervals().contains(id));
+      }
+    }
     List<Filter> left = new ArrayList<>(scope.conditions());
     if (listed.intervals().isExact()) {
       left.remove(listed.source());

@@ -121,8 +121,13 @@ final class PlanTrial {
 
   /** Whether a plan's only rival has to read the whole collection. */
   boolean hasOnlyScanAsRival(Candidate running) {
+    return candidates.size() == 2 && hasScanAsRival(running);
+  }
+
+  /** Whether one of a plan's rivals has to read the whole collection. */
+  boolean hasScanAsRival(Candidate running) {
     Candidate last = candidates.getLast();
-    return candidates.size() == 2 && last != running && last.isScan() && !last.endsEarly();
+    return last != running && last.isScan() && !last.endsEarly();
   }
 
   /** The rows after which a plan has shown its worth; a sort returns none while its rivals do. */

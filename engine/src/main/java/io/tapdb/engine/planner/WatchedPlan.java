@@ -104,7 +104,10 @@ final class WatchedPlan implements PlanNode {
       long spent = reader.examined() - examinedBefore;
       long found = input().returnedBy(current.rows());
       long waste = spent - trial.neededOf(current, found, input().docsExamined());
-      if (waste <= tolerated) {
+      // without any waste, keys and documents can still be twice the work of a scan
+      boolean isWide =
+          untried && trial.hasScanAsRival(current) && PlanTrial.GROWTH * spent >= reader.records();
+      if (waste <= tolerated && !isWide) {
         reader.after(Math.max(tolerated - waste, tolerated / 2), this::look);
         return;
       }
@@ -122,7 +125,7 @@ final class WatchedPlan implements PlanNode {
       selection.retried(winner, best.examined(), winner == current);
       untried = false;
       watching = best.progress() != PlanTrial.Progress.FINISHED;
-      tolerated = PlanTrial.GROWTH * waste;
+      tolerated = Math.max(tolerated, PlanTrial.GROWTH * waste);
       reader.after(tolerated - waste, this::look);
       if (winner != current) {
         current = winner;

@@ -219,6 +219,16 @@ class QueryWorkTest {
   }
 
   @Test
+  void idsThatAnotherConditionRulesOutAreNotLookedUp() {
+    examines(
+        """
+        {_id: {$in: [5, 300, 400, 'a'], $lte: 100}} | 1 | 1 | 1
+        {_id: {$in: [5, 300, 400], $ne: 300}} | 2 | 2 | 2
+        {_id: {$in: [5, 300], $gt: 300}} | 0 | 0 | 0
+        """);
+  }
+
+  @Test
   void aRangeInAnArrayBehindAnEqualityCompetesWithAScan() {
     index("{gone: 1, 'items.v': 1}");
     examines("{gone: null, 'items.v': {$ne: 10}} | 791 | 0 | 800");

@@ -83,6 +83,14 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aCachedUnionThatFindsNearlyAllDocumentsGivesWayToAScan() {
+    run("{$or: [{a: {$lt: 5}}, {b: {$gt: 2990}}]}");
+    ExaminedWork work = run("{$or: [{a: {$lt: 2900}}, {b: {$gt: 1000}}]}");
+    assertThat(work.plan).isEqualTo("COLLSCAN");
+    assertThat(work.keys + work.documents).isLessThan(5000);
+  }
+
+  @Test
   void ofTwoIndexesThatBeginAlikeTheOneWithOneKeyForEachDocumentIsTaken() {
     engine.dropIndex("shop_1");
     engine.createIndex("{key: {shop: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1, x: 1}}");
