@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Something that is not the same on both sides.
  *
  * @param kind {@code changed}, {@code missing}, {@code extra}, {@code count}, {@code definition} or
- *     {@code user}; {@code unknown} if it may be
+ *     {@code user}; {@code unknown} where it cannot be told
  */
 public record Difference(String namespace, String kind, String text) {
   /** How documents with these checksums differ; null stands for none. */

@@ -131,11 +131,9 @@ public final class Verification {
 
   private Map<Comparison, Pair> pairs(Predicate<Shape> chosen) {
     Map<Comparison, Pair> pairs = new LinkedHashMap<>();
-    // unless changes count, a result stands for its name: $out may replace a collection all the
-    // time
     Set<Namespace> decided =
         comparisons.values().stream()
-            .filter(each -> !rechecksChanges && each.isDecided())
+            .filter(this::isFinal)
             .map(each -> each.name)
             .collect(Collectors.toSet());
     for (Pace.Twin twin : pace.twins()) {
@@ -154,8 +152,15 @@ public final class Verification {
         pairs.put(comparison, route.pair(shape, position));
       }
     }
-    comparisons.values().removeIf(each -> !pairs.containsKey(each) && !decided.contains(each.name));
+    comparisons.values().removeIf(each -> !pairs.containsKey(each) && !isFinal(each));
     return pairs;
+  }
+
+  /**
+   * Such a result stands for its name, since {@code $out} may replace a collection all the time.
+   */
+  private boolean isFinal(Comparison comparison) {
+    return !rechecksChanges && comparison.isDecided();
   }
 
   private void scan(Map<Comparison, Pair> pairs) {
