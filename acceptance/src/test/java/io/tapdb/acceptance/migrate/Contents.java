@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonInt64;
+import org.bson.BsonString;
+import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonWriterSettings;
@@ -24,6 +28,9 @@ final class Contents {
       JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
   private static final int SHOWN = 3;
   private static final int SHOWN_LENGTH = 900;
+
+  /** The ObjectIds that tests write begin with no later time; those of a server do. */
+  private static final int LAST_GIVEN_ID_SECONDS = 0x65a00000;
 
   /** Lines of text for each part, such as the indexes of a collection. */
   private final Map<String, List<String>> parts = new TreeMap<>();
@@ -52,11 +59,27 @@ final class Contents {
   /** Requires the same definitions, users, and documents byte for byte. */
   static void assertEqual(Deployment origin, Deployment target) {
     Contents wanted = new Contents(origin);
-    Contents found = new Contents(target);
-    List<String> differences = new ArrayList<>(wanted.notIn(found, "only at the origin"));
-    differences.addAll(found.notIn(wanted, "only at the target"));
+    List<String> differences = wanted.against(new Contents(target));
     assertThat(differences).withFailMessage(() -> String.join("\n", differences)).isEmpty();
     assertThat(wanted.parts).containsKey("documents of shop.items");
+  }
+
+  /** Some of the differences in each part; none if the two are equal. */
+  static List<String> differences(Deployment origin, Deployment target) {
+    return new Contents(origin).against(new Contents(target));
+  }
+
+  /** The same without definitions, which differ while one side follows the other. */
+  static List<String> differencesOfDocuments(Deployment origin, Deployment target) {
+    return differences(origin, target).stream()
+        .filter(line -> !line.startsWith("options") && !line.startsWith("indexes"))
+        .toList();
+  }
+
+  private List<String> against(Contents target) {
+    List<String> differences = new ArrayList<>(notIn(target, "only at the origin"));
+    differences.addAll(target.notIn(this, "only at the target"));
+    return differences;
   }
 
   private List<String> notIn(Contents other, String where) {
@@ -96,11 +119,10 @@ final class Contents {
     indexes.removeIf(index -> index.containsKey("clustered"));
     add("indexes" + of, indexes.stream().map(Contents::definition).toList());
 
+    BsonDocument series = options.getDocument("timeseries", null);
     add(
         "documents" + of,
-        collection
-            .find()
-            .map(options.containsKey("timeseries") ? Contents::measurement : Contents::exactly));
+        collection.find().map(each -> series == null ? exactly(each) : measurement(each, series)));
     if (options.containsKey("capped")) {
       add(
           "order" + of,
@@ -120,21 +142,52 @@ final class Contents {
     return document.toJson(WITH_TYPES) + " " + checksum.getValue();
   }
 
-  /** A time series does not keep the order of fields, and only TapDB generates missing ids. */
-  private static String measurement(BsonDocument document) {
+  /**
+   * A time series keeps the order neither of a measurement's fields nor within its meta value, and
+   * only TapDB generates missing ids.
+   */
+  private static String measurement(BsonDocument document, BsonDocument series) {
     BsonDocument fields = sorted(document);
-    if (fields.isObjectId("_id")) {
+    if (series.containsKey("metaField")) {
+      fields.computeIfPresent(
+          series.getString("metaField").getValue(), (name, meta) -> sortedThroughout(meta));
+    }
+    if (fields.isObjectId("_id")
+        && fields.getObjectId("_id").getValue().getTimestamp() > LAST_GIVEN_ID_SECONDS) {
       fields.remove("_id");
     }
     return fields.toJson(WITH_TYPES);
+  }
+
+  private static BsonValue sortedThroughout(BsonValue value) {
+    if (value.isArray()) {
+      return new BsonArray(value.asArray().stream().map(Contents::sortedThroughout).toList());
+    }
+    if (!value.isDocument()) {
+      return value;
+    }
+    BsonDocument fields = sorted(value.asDocument());
+    fields.replaceAll((name, each) -> sortedThroughout(each));
+    return fields;
   }
 
   private static String inAnyOrder(BsonDocument document) {
     return sorted(document).toJson(WITH_TYPES);
   }
 
-  /** The order of options, their integer types and the version of ICU are each server's own. */
+  /**
+   * The order of options, their integer types and the version of ICU are each server's own, and
+   * TapDB rounds the size of a capped collection up.
+   */
   private static String definition(BsonDocument options) {
+    options.computeIfPresent(
+        "size",
+        (name, size) -> new BsonInt64(Math.ceilDiv(size.asNumber().longValue(), 256) * 256));
+    if (!options.containsKey("validator")) {
+      // a removed validator leaves these defaults behind
+      options.remove("validationLevel", new BsonString("strict"));
+      options.remove("validationAction", new BsonString("error"));
+    }
     options.getDocument("collation", new BsonDocument()).remove("version");
     return sorted(options).toJson();
   }

@@ -119,6 +119,17 @@ final class Deployment implements AutoCloseable {
     return sets.getFirst();
   }
 
+  /** Ends the only member of the set, in order or by a kill, and waits until it is back. */
+  void restart(boolean isKilled) throws IOException {
+    if (isKilled) {
+      set().process(0).kill();
+    } else {
+      set().process(0).stop();
+    }
+    set().restart(0);
+    set().primary();
+  }
+
   MongoClient client() {
     return client;
   }

@@ -4,7 +4,9 @@ package io.tapdb.acceptance.migrate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.mongodb.MongoException;
+import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoDatabase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -75,10 +77,19 @@ record Script(List<String> commands) {
 
   /** Runs an expanded command; write errors are thrown too. */
   static BsonDocument run(MongoClient client, String json) {
+    return run(client, null, json);
+  }
+
+  /** The same in a session, which may be null. */
+  static BsonDocument run(MongoClient client, ClientSession session, String json) {
     BsonDocument command = BsonDocument.parse(json);
     String database =
         command.containsKey("$db") ? command.remove("$db").asString().getValue() : "shop";
-    BsonDocument reply = client.getDatabase(database).runCommand(command, BsonDocument.class);
+    MongoDatabase on = client.getDatabase(database);
+    BsonDocument reply =
+        session == null
+            ? on.runCommand(command, BsonDocument.class)
+            : on.runCommand(session, command, BsonDocument.class);
     if (reply.containsKey("writeErrors")) {
       throw new MongoException(reply.toJson());
     }
