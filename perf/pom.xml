@@ -11,7 +11,7 @@
 
   <artifactId>tapdb-perf</artifactId>
   <name>TapDB perf</name>
-  <description>JMH micro-benchmarks, YCSB workloads, side-by-side runs with peers, recorded results.</description>
+  <description>JMH micro-benchmarks, runs beside MongoDB and earlier builds, the cost of features, recorded results.</description>
 
   <dependencies>
     <dependency>

@@ -4,17 +4,12 @@ package io.tapdb.perf;
 import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.against.AgainstBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
-import io.tapdb.perf.catalog.CollectionsBenchmark;
 import io.tapdb.perf.checks.ChecksBenchmark;
-import io.tapdb.perf.console.ConsoleBenchmark;
-import io.tapdb.perf.floor.FloorBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
 import io.tapdb.perf.node.Leftovers;
-import io.tapdb.perf.query.GrowthBenchmark;
-import io.tapdb.perf.query.QueryBenchmark;
 import io.tapdb.perf.series.SeriesBenchmark;
 import io.tapdb.perf.set.DistanceBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
@@ -23,14 +18,10 @@ import io.tapdb.perf.set.LinkBenchmark;
 import io.tapdb.perf.set.MirrorBenchmark;
 import io.tapdb.perf.set.ReplicationBenchmark;
 import io.tapdb.perf.set.SerialBenchmark;
-import io.tapdb.perf.set.WriteBenchmark;
 import io.tapdb.perf.startup.EmbeddedBenchmark;
 import io.tapdb.perf.startup.StartupBenchmark;
 import io.tapdb.perf.stream.StreamBenchmark;
 import io.tapdb.perf.transaction.TransactionBenchmark;
-import io.tapdb.perf.wire.IdleBenchmark;
-import io.tapdb.perf.wire.WireBenchmark;
-import io.tapdb.perf.ycsb.YcsbBenchmark;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -46,33 +37,24 @@ import picocli.CommandLine.Option;
     subcommands = {
       MongoDbBenchmark.class,
       ChartCommand.class,
-      FloorBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,
       MirrorBenchmark.class,
       TransactionBenchmark.class,
       StreamBenchmark.class,
-      QueryBenchmark.class,
-      GrowthBenchmark.class,
       SeriesBenchmark.class,
-      CollectionsBenchmark.class,
-      WriteBenchmark.class,
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
       DistanceBenchmark.class,
       ChecksBenchmark.class,
       SerialBenchmark.class,
       LinkBenchmark.class,
-      YcsbBenchmark.class,
       StartupBenchmark.class,
       EmbeddedBenchmark.class,
       PartsBenchmark.class,
-      WireBenchmark.class,
       AccessBenchmark.class,
       BackupBenchmark.class,
-      MigrateBenchmark.class,
-      ConsoleBenchmark.class,
-      IdleBenchmark.class
+      MigrateBenchmark.class
     })
 public final class Bench {
   private Bench() {}

@@ -31,40 +31,6 @@ class BenchTest {
   }
 
   @Test
-  void ycsbLoadsAndMeasuresWithEachNumberOfThreads() throws IOException {
-    List<Document> findings =
-        run(
-            "ycsb",
-            "--workloads=F",
-            "--threads=2,4",
-            "--records=200",
-            "--warm-up=0.2",
-            "--seconds=0.3");
-    assertThat(findings)
-        .extracting(finding -> finding.getString("name"))
-        .containsExactly("load F, 4 threads", "run F, 2 threads", "run F, 4 threads");
-    assertThat(findings.get(0).getInteger("operations")).isEqualTo(200);
-    assertThat(findings)
-        .allSatisfy(finding -> assertThat(finding.getInteger("perSecond")).isPositive());
-  }
-
-  @Test
-  void queriesAreMeasuredAfterTheirAnswersAreChecked() throws IOException {
-    List<Document> findings =
-        run(
-            "queries",
-            "--trial",
-            "--securities=3",
-            "--warm-up=0",
-            "--pairs=1",
-            "--seconds=0",
-            "--builds=1");
-    assertThat(findings)
-        .hasSize(7)
-        .allSatisfy(finding -> assertThat(finding.getDouble("millis")).isPositive());
-  }
-
-  @Test
   @Tag("soak")
   void backupsAreMeasuredAndWhatIsRestoredIsCompared() throws IOException {
     assertThat(run("backup", "--trial", "--documents=2000", "--rounds=1", "--parts=random,inserts"))

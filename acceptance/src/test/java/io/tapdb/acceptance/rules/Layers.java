@@ -43,9 +43,9 @@ final class Layers {
 
   private static final Map<String, Set<String>> LIBRARIES =
       Map.of(
-          "io.grpc..", Set.of("proto", "server", "driver", "perf", "acceptance"),
-          "com.google.protobuf..", Set.of("proto", "server", "driver", "perf", "acceptance"),
-          "io.netty..", Set.of("server", "embedded", "driver", "perf"),
+          "io.grpc..", Set.of("proto", "server", "driver", "acceptance"),
+          "com.google.protobuf..", Set.of("proto", "server", "driver", "acceptance"),
+          "io.netty..", Set.of("server", "embedded", "driver"),
           "org.rocksdb..", Set.of("engine"),
           "net.openhft..", Set.of("engine"),
           "io.micrometer..", Set.of("server"));

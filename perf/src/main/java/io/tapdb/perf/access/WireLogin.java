@@ -3,7 +3,6 @@ package io.tapdb.perf.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tapdb.perf.wire.MinimalWireClient;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -8,7 +8,7 @@ import io.tapdb.perf.load.BusyClients;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.query.PostgresServer;
+import io.tapdb.perf.product.PostgresServer;
 import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.set.TestCluster;

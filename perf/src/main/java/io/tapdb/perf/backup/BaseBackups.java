@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.backup;
 
-import io.tapdb.perf.query.PostgresServer;
+import io.tapdb.perf.product.PostgresServer;
 import io.tapdb.perf.set.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.tapdb.driver.TapCollection;
 import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.query.PostgresServer;
+import io.tapdb.perf.product.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -71,11 +71,6 @@ public final class NodeCpu {
     return new Times(millis(process) - compiling - collecting, collecting);
   }
 
-  /** The milliseconds of the whole process. */
-  public long withCompilers() {
-    return millis(process);
-  }
-
   private static long millis(Path task) {
     try {
       String line = Files.readString(task.resolve("stat"));

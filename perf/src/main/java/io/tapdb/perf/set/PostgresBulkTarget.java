@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import io.tapdb.perf.query.PostgresServer;
+import io.tapdb.perf.product.PostgresServer;
 import io.tapdb.shell.demo.MarketData;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * YCSB's six core workloads. {@code CoreMix} has their properties, {@code TapDbBinding} maps YCSB's
- * operations to commands in the same way as YCSB's binding for MongoDB, {@code MongoBinding} uses
- * MongoDB's official driver, {@code RowCodec} encodes rows, and {@code YcsbBenchmark} loads, warms
- * up and measures.
+ * YCSB's six core workloads, with which {@code against} compares two builds. {@code YcsbTable}
+ * loads and runs them, and {@code CoreMix} has their properties. {@code TapDbBinding} maps YCSB's
+ * operations to commands as YCSB's binding for MongoDB does, and {@code RowCodec} encodes rows.
  */
 package io.tapdb.perf.ycsb;

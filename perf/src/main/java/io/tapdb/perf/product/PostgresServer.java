@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.perf.query;
+package io.tapdb.perf.product;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

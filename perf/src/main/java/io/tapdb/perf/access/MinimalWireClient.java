@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.perf.wire;
+package io.tapdb.perf.access;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -14,8 +14,8 @@ import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.bson.codecs.DocumentCodec;
 
-/** One connection of a client with minimal overhead, which sends prebuilt messages. */
-public final class MinimalWireClient implements AutoCloseable {
+/** One connection over the wire protocol, without the threads and handshakes of a driver. */
+final class MinimalWireClient implements AutoCloseable {
   private static final int HEADER_BYTES = 16;
   private static final int OP_MSG = 2013;
   private static final int BODY_PREFIX = 5;
@@ -25,7 +25,7 @@ public final class MinimalWireClient implements AutoCloseable {
   private final OutputStream out;
 
   /** Connects to a node on this machine. */
-  public MinimalWireClient(int port) throws IOException {
+  MinimalWireClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
@@ -33,7 +33,7 @@ public final class MinimalWireClient implements AutoCloseable {
   }
 
   /** Encodes a command as a message. */
-  static byte[] message(Document command) {
+  private static byte[] message(Document command) {
     ByteBuffer document = new RawBsonDocument(command, new DocumentCodec()).getByteBuffer().asNIO();
     int length = HEADER_BYTES + BODY_PREFIX + document.remaining();
     return ByteBuffer.allocate(length)
@@ -48,21 +48,9 @@ public final class MinimalWireClient implements AutoCloseable {
         .array();
   }
 
-  /** Sends concatenated messages. */
-  void send(byte[] messages) throws IOException {
-    out.write(messages);
-  }
-
-  /** Reads one reply and returns its size. */
-  int receive() throws IOException {
-    int size = nextSize();
-    in.skipNBytes(size - 4L);
-    return size;
-  }
-
   /** Runs a command and returns its reply. */
-  public Document run(Document command) throws IOException {
-    send(message(command));
+  Document run(Document command) throws IOException {
+    out.write(message(command));
     int size = nextSize();
     in.skipNBytes(HEADER_BYTES + BODY_PREFIX - 4L);
     return new RawBsonDocument(in.readNBytes(size - HEADER_BYTES - BODY_PREFIX))
@@ -75,12 +63,6 @@ public final class MinimalWireClient implements AutoCloseable {
       throw new EOFException("closed by the server");
     }
     return ByteBuffer.wrap(length).order(ByteOrder.LITTLE_ENDIAN).getInt();
-  }
-
-  /** Sends a message, waits for its reply and returns the size. */
-  int exchange(byte[] message) throws IOException {
-    send(message);
-    return receive();
   }
 
   @Override
