@@ -33,6 +33,7 @@
     <module>shell</module>
     <module>tools</module>
     <module>sim</module>
+    <module>harness</module>
     <module>perf</module>
     <module>dist</module>
     <module>acceptance</module>
@@ -131,7 +132,7 @@
     <dependencies>
       <dependency>
         <groupId>io.tapdb</groupId>
-        <artifactId>tapdb-perf</artifactId>
+        <artifactId>tapdb-harness</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -17,7 +17,7 @@
     <!-- starts nodes and sets as processes -->
     <dependency>
       <groupId>io.tapdb</groupId>
-      <artifactId>tapdb-perf</artifactId>
+      <artifactId>tapdb-harness</artifactId>
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
@@ -26,6 +26,11 @@
     <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-driver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-embedded</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
@@ -115,6 +120,27 @@
         <dependency>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- for ErrorProne to compile the benchmarks -->
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>jmh-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.nats</groupId>
+          <artifactId>jnats</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>site.ycsb</groupId>
+          <artifactId>core</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

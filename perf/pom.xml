@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-harness</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-server</artifactId>
     </dependency>
     <dependency>

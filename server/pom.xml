@@ -123,6 +123,7 @@
                   <excludes>
                     <exclude>io.tapdb:tapdb-shell</exclude>
                     <exclude>io.tapdb:tapdb-sim</exclude>
+                    <exclude>io.tapdb:tapdb-harness</exclude>
                     <exclude>io.tapdb:tapdb-perf</exclude>
                     <exclude>io.tapdb:tapdb-driver:*:*:compile</exclude>
                   </excludes>

@@ -3,9 +3,9 @@ package io.tapdb.acceptance;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCommandException;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

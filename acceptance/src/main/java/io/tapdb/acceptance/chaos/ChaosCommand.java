@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.SetAccess;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.SetAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

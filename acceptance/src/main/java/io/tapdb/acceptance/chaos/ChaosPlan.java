@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
-import io.tapdb.perf.node.SmallDisk;
-import io.tapdb.perf.set.SetShape;
+import io.tapdb.harness.node.SmallDisk;
+import io.tapdb.harness.set.SetShape;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -12,7 +12,7 @@ import io.tapdb.acceptance.chaos.fault.Restart;
 import io.tapdb.acceptance.chaos.fault.Separation;
 import io.tapdb.acceptance.chaos.fault.SlowApply;
 import io.tapdb.acceptance.chaos.fault.StepDown;
-import io.tapdb.perf.node.SmallDisk;
+import io.tapdb.harness.node.SmallDisk;
 import java.util.List;
 import java.util.random.RandomGenerator;
 

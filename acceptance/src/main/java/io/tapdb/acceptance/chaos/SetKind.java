@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.chaos;
 
-import io.tapdb.perf.set.SetShape;
+import io.tapdb.harness.set.SetShape;
 
 /** The kinds of sets to test. */
 public enum SetKind {

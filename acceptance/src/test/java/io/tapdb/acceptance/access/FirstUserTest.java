@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.Ports;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.Ports;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.TestLauncher;
 import java.io.IOException;
 import java.io.OutputStream;

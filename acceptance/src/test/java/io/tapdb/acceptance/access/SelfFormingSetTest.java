@@ -3,8 +3,8 @@ package io.tapdb.acceptance.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
 import java.io.IOException;

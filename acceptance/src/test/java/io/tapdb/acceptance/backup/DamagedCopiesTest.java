@@ -4,8 +4,8 @@ package io.tapdb.acceptance.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Eventually;
 import io.tapdb.tools.Main;
 import java.io.IOException;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoDatabase;
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
-import io.tapdb.perf.product.ServerSet;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
+import io.tapdb.harness.product.ServerSet;
 import io.tapdb.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,10 +4,10 @@ package io.tapdb.acceptance.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.testkit.Delays;

@@ -3,9 +3,9 @@ package io.tapdb.acceptance.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.backup.Orders;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.node.ToolProcess;
+import io.tapdb.harness.load.Orders;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.node.ToolProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.tapdb.driver.TapException;
 import io.tapdb.driver.TapSession;
 import io.tapdb.driver.TapTransactionOptions;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
-import io.tapdb.perf.product.ServerSet;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
+import io.tapdb.harness.product.ServerSet;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import io.tapdb.acceptance.access.SecuredNodes;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapCommandException;
-import io.tapdb.perf.node.SmallDisk;
+import io.tapdb.harness.node.SmallDisk;
 import io.tapdb.sim.model.Ledger;
 import io.tapdb.sim.model.StampedDocuments;
 import io.tapdb.testkit.Eventually;

@@ -4,8 +4,8 @@ package io.tapdb.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapCollection;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bson.Document;

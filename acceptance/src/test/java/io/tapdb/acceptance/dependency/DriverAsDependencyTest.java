@@ -4,7 +4,7 @@ package io.tapdb.acceptance.dependency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.harness.node.NodeUnderTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

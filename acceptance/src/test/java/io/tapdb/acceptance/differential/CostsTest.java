@@ -4,8 +4,8 @@ package io.tapdb.acceptance.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.ServerSet;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.ServerSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.differential;
 
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
-import io.tapdb.perf.product.ServerSet;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
+import io.tapdb.harness.product.ServerSet;
 import java.io.IOException;
 import java.nio.file.Path;
 

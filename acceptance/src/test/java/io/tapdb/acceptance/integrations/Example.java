@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
-import io.tapdb.perf.set.Ports;
-import io.tapdb.perf.set.SetAccess;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.Ports;
+import io.tapdb.harness.set.SetAccess;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.TestLauncher;
 import java.io.IOException;
 import java.nio.file.Files;

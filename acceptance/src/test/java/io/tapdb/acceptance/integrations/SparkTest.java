@@ -4,7 +4,7 @@ package io.tapdb.acceptance.integrations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapCollection;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

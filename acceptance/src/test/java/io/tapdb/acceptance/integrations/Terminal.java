@@ -3,7 +3,7 @@ package io.tapdb.acceptance.integrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.tapdb.acceptance.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.set.Ports;
+import io.tapdb.harness.set.Ports;
 import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
-import io.tapdb.perf.migrate.Move;
+import io.tapdb.harness.migrate.Move;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

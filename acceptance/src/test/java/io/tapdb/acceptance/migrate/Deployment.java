@@ -3,11 +3,11 @@ package io.tapdb.acceptance.migrate;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
-import io.tapdb.perf.product.ServerSet;
-import io.tapdb.perf.set.Ports;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
+import io.tapdb.harness.product.ServerSet;
+import io.tapdb.harness.set.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.migrate;
 
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.tapdb.acceptance.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.product.Product;
+import io.tapdb.harness.product.Product;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.client.MongoDatabase;
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.product.Product;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.product.Product;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.migrate;
 
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.product.Product;
-import io.tapdb.perf.product.ServerSet;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.product.Product;
+import io.tapdb.harness.product.ServerSet;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;

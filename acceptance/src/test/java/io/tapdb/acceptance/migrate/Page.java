@@ -4,9 +4,9 @@ package io.tapdb.acceptance.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.acceptance.machines.Launcher;
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.product.MongoDb;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.product.MongoDb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

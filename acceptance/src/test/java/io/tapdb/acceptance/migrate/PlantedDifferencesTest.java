@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.product.Product;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.product.Product;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ package io.tapdb.acceptance.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.product.Product;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.product.Product;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

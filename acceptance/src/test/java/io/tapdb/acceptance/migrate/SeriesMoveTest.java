@@ -4,8 +4,8 @@ package io.tapdb.acceptance.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -4,8 +4,8 @@ package io.tapdb.acceptance.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.acceptance.migrate.History.Step;
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;

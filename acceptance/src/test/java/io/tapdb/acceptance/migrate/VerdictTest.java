@@ -3,9 +3,9 @@ package io.tapdb.acceptance.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.perf.migrate.Move;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.product.Product;
+import io.tapdb.harness.migrate.Move;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.product.Product;
 import io.tapdb.tools.migrate.state.Progress;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Verification;

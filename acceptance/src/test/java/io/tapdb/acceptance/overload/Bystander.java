@@ -3,7 +3,7 @@ package io.tapdb.acceptance.overload;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
-import io.tapdb.perf.set.NodeCpu.Times;
+import io.tapdb.harness.set.NodeCpu.Times;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;

@@ -4,9 +4,9 @@ package io.tapdb.acceptance.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.perf.set.NodeCpu.Times;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.NodeCpu.Times;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

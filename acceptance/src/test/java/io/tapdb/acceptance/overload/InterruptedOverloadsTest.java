@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.perf.set.NodeCpu;
-import io.tapdb.perf.set.NodeCpu.Times;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.NodeCpu;
+import io.tapdb.harness.set.NodeCpu.Times;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;

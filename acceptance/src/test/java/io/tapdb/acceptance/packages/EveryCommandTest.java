@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.tapdb.perf.set.Ports;
+import io.tapdb.harness.set.Ports;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.io.InputStream;

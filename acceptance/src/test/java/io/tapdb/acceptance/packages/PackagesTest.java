@@ -4,7 +4,7 @@ package io.tapdb.acceptance.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.acceptance.packages.Packages.Run;
-import io.tapdb.perf.set.Ports;
+import io.tapdb.harness.set.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@
 package io.tapdb.acceptance.released;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapReadPreference;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

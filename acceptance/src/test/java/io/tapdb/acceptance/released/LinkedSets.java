@@ -5,7 +5,7 @@ import static io.tapdb.acceptance.released.RunningDirectories.awaitIn;
 import static io.tapdb.acceptance.released.RunningDirectories.run;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@
 package io.tapdb.acceptance.released;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

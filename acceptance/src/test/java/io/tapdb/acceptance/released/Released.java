@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.released;
 
-import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.harness.node.NodeUnderTest;
 import io.tapdb.server.process.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

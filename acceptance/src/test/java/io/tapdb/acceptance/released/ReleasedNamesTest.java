@@ -4,9 +4,9 @@ package io.tapdb.acceptance.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.set.Ports;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.set.Ports;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.embedded.EmbeddedTapDb;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

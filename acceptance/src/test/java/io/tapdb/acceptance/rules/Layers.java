@@ -78,6 +78,7 @@ final class Layers {
     allowed.put("shell", Set.of("proto", "driver"));
     allowed.put("tools", with(logic, "proto", "replica", "server", "driver", "shell"));
     allowed.put("sim", with(logic, "replica"));
+    allowed.put("harness", Set.of("driver"));
     return allowed;
   }
 

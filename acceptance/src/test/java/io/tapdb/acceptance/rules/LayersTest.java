@@ -48,7 +48,8 @@ class LayersTest {
     Set<String> known = new TreeSet<>(Layers.DEPENDENCIES.keySet());
     known.addAll(Set.of("perf", "acceptance"));
     assertThat(known).containsAll(modules);
-    assertThat(modules).contains("proto", "oplog", "engine", "replica", "server", "driver", "perf");
+    assertThat(modules)
+        .contains("proto", "oplog", "engine", "replica", "server", "driver", "harness");
   }
 
   @Test

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.access;
 
+import io.tapdb.harness.set.SetAccess;
 import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.set.SetAccess;
 import io.tapdb.perf.set.TemporaryDirectory;
 import io.tapdb.perf.transaction.Turns;
 import io.tapdb.perf.transaction.Work;

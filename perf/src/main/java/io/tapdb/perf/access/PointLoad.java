@@ -3,9 +3,9 @@ package io.tapdb.perf.access;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
-import io.tapdb.perf.set.SetAccess;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.SetAccess;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.transaction.Work;
 import io.tapdb.perf.transaction.WorkOnSet;
 import java.io.IOException;

@@ -2,18 +2,18 @@
 package io.tapdb.perf.against;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.PrimaryLoss;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.SteadyWriter;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.load.Alternation;
 import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.NodeUnderTest;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.MajorityInserts;
-import io.tapdb.perf.set.PrimaryLoss;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.SteadyWriter;
 import io.tapdb.perf.set.TemporaryDirectory;
-import io.tapdb.perf.set.TestCluster;
 import io.tapdb.perf.ycsb.CoreMix;
 import io.tapdb.perf.ycsb.YcsbTable;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.against;
 
-import io.tapdb.perf.backup.Orders;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.set.SetShape;
-import io.tapdb.perf.set.TestCluster;
-import io.tapdb.perf.set.Waiting;
+import io.tapdb.harness.load.Orders;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.set.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.tapdb.perf.against;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
-import io.tapdb.perf.load.ClosedLoop;
-import io.tapdb.perf.load.ThreadLoop;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.load.ThreadLoop;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.bson.BsonDateTime;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.backup;
 
+import io.tapdb.harness.load.Orders;
 import io.tapdb.perf.product.PostgresServer;
 import io.tapdb.perf.set.TemporaryDirectory;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.backup;
 
-import io.tapdb.perf.set.Ports;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.Ports;
+import io.tapdb.harness.set.TestCluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.backup;
 
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.node.ToolProcess;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.load.Orders;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

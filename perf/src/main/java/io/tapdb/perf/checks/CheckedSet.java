@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.checks;
 
-import io.tapdb.perf.set.NodeCpu;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.NodeCpu;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

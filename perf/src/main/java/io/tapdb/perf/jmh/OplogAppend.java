@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.jmh;
 
+import io.tapdb.harness.node.NodeUnderTest;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.oplog.io.FileDisk;
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

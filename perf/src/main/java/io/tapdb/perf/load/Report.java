@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.load;
 
+import io.tapdb.harness.load.LoadResult;
+import io.tapdb.harness.load.Targets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.load;
 
+import io.tapdb.harness.load.Targets;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

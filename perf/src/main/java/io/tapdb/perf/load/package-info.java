@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Load generators, their measurements, and the report. */
+/** Comparisons of two loads in alternating turns, and the report of a benchmark. */
 package io.tapdb.perf.load;

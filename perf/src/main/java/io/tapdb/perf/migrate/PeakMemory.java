@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.migrate;
 
-import io.tapdb.perf.node.ToolProcess;
+import io.tapdb.harness.node.ToolProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

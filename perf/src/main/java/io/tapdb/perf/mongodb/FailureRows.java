@@ -3,9 +3,9 @@ package io.tapdb.perf.mongodb;
 
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoCollection;
-import io.tapdb.perf.node.ChildProcess;
-import io.tapdb.perf.product.ServerSet;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.node.ChildProcess;
+import io.tapdb.harness.product.ServerSet;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;

@@ -2,8 +2,8 @@
 package io.tapdb.perf.mongodb;
 
 import com.mongodb.client.model.IndexOptions;
-import io.tapdb.perf.product.ServerSet;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.product.ServerSet;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.stream.IntStream;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.mongodb;
 
-import io.tapdb.perf.load.ClosedLoop;
-import io.tapdb.perf.load.LoadResult;
-import io.tapdb.perf.load.ThreadLoop;
-import io.tapdb.perf.node.ChildProcess;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.load.LoadResult;
+import io.tapdb.harness.load.ThreadLoop;
+import io.tapdb.harness.node.ChildProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.mongodb;
 
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

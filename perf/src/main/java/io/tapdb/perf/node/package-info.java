@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The processes that benchmarks start and measure. */
+/** Ends the processes and removes the files that an interrupted benchmark would leave behind. */
 package io.tapdb.perf.node;

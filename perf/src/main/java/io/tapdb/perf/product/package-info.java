@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * TapDB and a real MongoDB side by side, for benchmarks and tests. {@link
- * io.tapdb.perf.product.ServerSet} runs a replica set of either, and {@link
- * io.tapdb.perf.product.MongoDb} finds MongoDB's programs.
+ * What comparisons with other databases share: loading in batches, comparing answers, and a server
+ * of PostgreSQL.
  */
 package io.tapdb.perf.product;

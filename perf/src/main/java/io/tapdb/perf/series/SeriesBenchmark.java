@@ -2,13 +2,13 @@
 package io.tapdb.perf.series;
 
 import com.mongodb.client.MongoCollection;
+import io.tapdb.harness.product.MongoDb;
+import io.tapdb.harness.product.Product;
+import io.tapdb.harness.product.ServerSet;
 import io.tapdb.perf.load.Alternation;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import io.tapdb.perf.product.Answer;
-import io.tapdb.perf.product.MongoDb;
-import io.tapdb.perf.product.Product;
-import io.tapdb.perf.product.ServerSet;
 import io.tapdb.perf.set.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.shell.demo.MarketData;
 import java.util.ArrayList;
 import java.util.List;

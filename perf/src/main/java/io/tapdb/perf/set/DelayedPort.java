@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
+import io.tapdb.harness.set.Ports;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

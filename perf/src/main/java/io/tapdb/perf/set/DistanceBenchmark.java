@@ -2,8 +2,8 @@
 package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapWriteConcern;
+import io.tapdb.harness.load.ClosedLoop;
 import io.tapdb.perf.load.Alternation;
-import io.tapdb.perf.load.ClosedLoop;
 import io.tapdb.perf.load.PacedLoad;
 import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;

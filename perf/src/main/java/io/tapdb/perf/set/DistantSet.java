@@ -3,7 +3,9 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,9 +3,14 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.PrimaryLoss;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.SteadyWriter;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.set.WriteInterruptions;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

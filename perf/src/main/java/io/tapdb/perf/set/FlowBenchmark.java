@@ -3,7 +3,9 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.load.OnOffComparison;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;

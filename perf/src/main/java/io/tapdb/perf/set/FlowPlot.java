@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
 import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import io.tapdb.perf.load.BusyClients;
-import io.tapdb.perf.load.Targets;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.load.Targets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

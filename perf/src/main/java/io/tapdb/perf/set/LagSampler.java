@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
-import io.tapdb.perf.load.Targets;
+import io.tapdb.harness.load.Targets;
+import io.tapdb.harness.set.TestCluster;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -3,10 +3,11 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.ClosedLoop;
-import io.tapdb.perf.load.LoadResult;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.load.LoadResult;
+import io.tapdb.harness.load.Targets;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.load.Report;
-import io.tapdb.perf.load.Targets;
 import java.io.IOException;
 import java.util.Locale;
 import org.bson.Document;

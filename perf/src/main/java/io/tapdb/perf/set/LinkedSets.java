@@ -3,6 +3,8 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,11 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.load.Targets;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.load.Report;
-import io.tapdb.perf.load.Targets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,8 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.ClosedLoop;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.set.TestCluster;
 
 /** Turns of inserts of 1 KiB with {@code w: majority} into a set. */
 public final class MajorityInserts implements AutoCloseable {

@@ -5,7 +5,8 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.ClosedLoop;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.set.TestCluster;
 import org.bson.Document;
 
 /** Inserts at full speed into a collection with a mirror in its set, or into one without. */

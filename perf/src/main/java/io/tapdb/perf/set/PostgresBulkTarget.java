@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.product.PostgresServer;
 import io.tapdb.shell.demo.MarketData;
 import java.io.Closeable;

@@ -3,11 +3,13 @@ package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapWriteConcern;
-import io.tapdb.perf.load.ClosedLoop;
-import io.tapdb.perf.load.LoadResult;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.load.LoadResult;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -2,6 +2,8 @@
 package io.tapdb.perf.set;
 
 import io.tapdb.driver.TapDatabase;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.bson.Document;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.set;
 
+import io.tapdb.harness.node.NodeUnderTest;
 import io.tapdb.perf.node.Leftovers;
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

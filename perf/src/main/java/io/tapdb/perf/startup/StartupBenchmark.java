@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.startup;
 
+import io.tapdb.harness.node.NodeUnderTest;
 import io.tapdb.perf.load.Report;
-import io.tapdb.perf.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

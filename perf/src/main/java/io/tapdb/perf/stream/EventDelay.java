@@ -3,8 +3,11 @@ package io.tapdb.perf.stream;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.stream.CommandStream;
+import io.tapdb.harness.stream.StreamReaders;
+import io.tapdb.harness.stream.StreamTarget;
 import io.tapdb.perf.load.PacedLoad;
-import io.tapdb.perf.set.TestCluster;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.stream;
 
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.util.List;
 import org.bson.Document;
 

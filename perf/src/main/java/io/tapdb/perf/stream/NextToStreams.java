@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.stream;
 
+import io.tapdb.harness.stream.StreamReaders;
 import io.tapdb.perf.transaction.Work;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -2,14 +2,18 @@
 package io.tapdb.perf.stream;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.stream.CommandStream;
+import io.tapdb.harness.stream.StreamReaders;
+import io.tapdb.harness.stream.StreamTarget;
+import io.tapdb.harness.stream.TurnedLog;
 import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TemporaryDirectory;
-import io.tapdb.perf.set.TestCluster;
 import io.tapdb.perf.transaction.Turns;
 import io.tapdb.perf.transaction.WorkOnSet;
 import java.io.IOException;

@@ -2,7 +2,9 @@
 package io.tapdb.perf.transaction;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.transaction.CommandSession;
+import io.tapdb.harness.transaction.CommandTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

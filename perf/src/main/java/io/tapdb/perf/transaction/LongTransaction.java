@@ -2,10 +2,12 @@
 package io.tapdb.perf.transaction;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.node.LiveHeap;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.transaction.CommandSession;
+import io.tapdb.harness.transaction.CommandTransaction;
 import io.tapdb.perf.load.Report;
-import io.tapdb.perf.node.LiveHeap;
-import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@
 package io.tapdb.perf.transaction;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.harness.transaction.CommandSession;
+import io.tapdb.harness.transaction.CommandTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,15 @@
 package io.tapdb.perf.transaction;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.transaction.HotDocument;
 import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
-import io.tapdb.perf.node.NodeUnderTest;
-import io.tapdb.perf.set.SetShape;
 import io.tapdb.perf.set.TemporaryDirectory;
-import io.tapdb.perf.set.TestCluster;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

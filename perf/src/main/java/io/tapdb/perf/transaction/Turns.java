@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.transaction;
 
-import io.tapdb.perf.load.BusyClients;
+import io.tapdb.harness.load.BusyClients;
 import io.tapdb.perf.load.PairedRatio;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

@@ -2,6 +2,8 @@
 package io.tapdb.perf.transaction;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.harness.transaction.CommandSession;
+import io.tapdb.harness.transaction.CommandTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.transaction;
 
-import io.tapdb.perf.load.ThreadLoop;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.load.ThreadLoop;
+import io.tapdb.harness.set.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Transactions as plain commands, and what they cost. */
+/** What transactions cost. */
 package io.tapdb.perf.transaction;

@@ -2,8 +2,8 @@
 package io.tapdb.perf.ycsb;
 
 import io.tapdb.driver.TapClient;
-import io.tapdb.perf.load.ClosedLoop;
-import io.tapdb.perf.load.ThreadLoop;
+import io.tapdb.harness.load.ClosedLoop;
+import io.tapdb.harness.load.ThreadLoop;
 import org.bson.Document;
 import site.ycsb.DB;
 import site.ycsb.workloads.CoreWorkload;

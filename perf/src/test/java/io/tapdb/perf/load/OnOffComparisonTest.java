@@ -4,6 +4,8 @@ package io.tapdb.perf.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.tapdb.harness.load.BusyClients;
+import io.tapdb.harness.load.Targets;
 import io.tapdb.testkit.Delays;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ package io.tapdb.perf.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.tapdb.harness.load.Targets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package io.tapdb.perf.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.harness.load.LoadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

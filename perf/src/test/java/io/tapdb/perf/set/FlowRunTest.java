@@ -4,7 +4,7 @@ package io.tapdb.perf.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.tapdb.perf.load.Targets;
+import io.tapdb.harness.load.Targets;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;

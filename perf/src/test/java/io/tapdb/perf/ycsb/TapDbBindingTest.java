@@ -4,7 +4,7 @@ package io.tapdb.perf.ycsb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tapdb.perf.node.NodeUnderTest;
+import io.tapdb.harness.node.NodeUnderTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.tapdb.acceptance.chaos.fault;
 
 import io.tapdb.driver.TapNetworkException;
 import io.tapdb.driver.TapTimeoutException;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.time.Duration;
 import org.bson.Document;
 

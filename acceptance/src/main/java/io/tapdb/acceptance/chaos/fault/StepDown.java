@@ -2,7 +2,7 @@
 package io.tapdb.acceptance.chaos.fault;
 
 import io.tapdb.driver.TapException;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import org.bson.Document;
 
 /**

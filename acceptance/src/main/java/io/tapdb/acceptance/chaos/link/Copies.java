@@ -6,7 +6,7 @@ import io.tapdb.acceptance.chaos.work.Workload;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.driver.TapReadConcern;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

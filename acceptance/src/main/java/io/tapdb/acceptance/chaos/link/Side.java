@@ -3,8 +3,8 @@ package io.tapdb.acceptance.chaos.link;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapException;
-import io.tapdb.perf.set.TestCluster;
-import io.tapdb.perf.set.Waiting;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.set.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

@@ -3,8 +3,8 @@ package io.tapdb.acceptance.chaos.work;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapDatabase;
-import io.tapdb.perf.transaction.CommandSession;
-import io.tapdb.perf.transaction.CommandTransaction;
+import io.tapdb.harness.transaction.CommandSession;
+import io.tapdb.harness.transaction.CommandTransaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
 package io.tapdb.acceptance.chaos.work;
 
 import io.tapdb.driver.TapException;
-import io.tapdb.perf.set.TestCluster;
+import io.tapdb.harness.set.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.tapdb.acceptance.chaos.work;
 
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
-import io.tapdb.perf.set.TestCluster;
-import io.tapdb.perf.stream.CommandStream;
-import io.tapdb.perf.stream.StreamTarget;
+import io.tapdb.harness.set.TestCluster;
+import io.tapdb.harness.stream.CommandStream;
+import io.tapdb.harness.stream.StreamTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
