@@ -149,22 +149,39 @@ public final class ReplicaNode implements AutoCloseable {
     return node;
   }
 
+  /**
+   * Starts the parts of the node. Nothing arrives from outside yet: {@link NodeAssembly} starts the
+   * membership afterwards, and the server opens the port last. Timers that are set here can fire at
+   * once, though, so each part starts after what it reads.
+   */
   private void start() throws IOException {
+    // First, because only the end of recovery shows whether collections in memory lack documents,
+    // and the refill depends on that.
     context.engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
+
+    // Before the first request: no login may miss the audit log, no client may read old password
+    // keys in the profile, and a member that resumes its initial sync must find its checkpoint.
     context.access().onLogin(context.requestHooks().audit());
     context.requestHooks().audit().started();
     data.use(() -> KeysInProfile.delete(context.engine(), ports.log()));
     checkpoints.restore();
+
+    // Timers and listeners, in any order. The concerns listen before the membership can report
+    // progress or the end of a leadership.
     ttl.start();
     sessions.start();
     jobs.start();
     context.concerns().start();
     housekeeping.startChecks();
+
+    // Who may write: in a set an election decides that later; other nodes decide it here.
     if (context.member().isInSet()) {
+      // The comparison loads its earlier results before the housekeeping ticks it.
       comparison.start();
       housekeeping.startSettingsRefresh(comparison);
       context.requestHooks().flow().start();
     } else if (context.member().formerSet().isEmpty()) {
+      // An index build ends with a write, so the node leads before it resumes any.
       context.engine().role().lead(STANDALONE_TERM);
       context.engine().resumeBuilds(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
     } else if (context.member().isBackup()) {
@@ -172,12 +189,17 @@ public final class ReplicaNode implements AutoCloseable {
     } else {
       refuseWrites(context.member().formerSet());
     }
+
+    // What follows may write, so it comes after that decision.
     refill.check();
     housekeeping.startSweeps(links.feeds());
+    // Cluster replication defines links, which the first review of the links has to find.
     clusters.start();
     links.links().start();
     housekeeping.sealLater();
     scrubber.start();
+
+    // Last, because a standalone node writes its first user within this call.
     new RequestedUsers(context, ports.stores().userRequests()).start();
   }
 
@@ -214,7 +236,7 @@ public final class ReplicaNode implements AutoCloseable {
     return context;
   }
 
-  /** All commands that it knows. */
+  /** All commands that the node knows. */
   CommandTable commands() {
     return commands;
   }
@@ -370,7 +392,10 @@ public final class ReplicaNode implements AutoCloseable {
                 }));
   }
 
-  /** Ends requests, flushes everything and closes the files. */
+  /**
+   * Ends requests, flushes everything and closes the files. The history records a clean shutdown
+   * only after the data have been saved.
+   */
   @Override
   public void close() throws IOException {
     data.close(stop());
@@ -379,11 +404,13 @@ public final class ReplicaNode implements AutoCloseable {
   }
 
   /**
-   * Ends requests and workers, and leaves the data open.
+   * Ends requests and workers, and leaves the data open. The order is from what creates work to
+   * what carries it out, so that no step is undone by a part that still runs.
    *
    * @return whether the workers have ended in time
    */
   public boolean stop() {
+    // Background tasks begin no more work, which the steps below would only make fail.
     housekeeping.stop();
     context.requestHooks().audit().stopping();
     ttl.stop();
@@ -393,12 +420,22 @@ public final class ReplicaNode implements AutoCloseable {
     links.links().stop();
     sessions.stop();
     jobs.stop();
+
+    // Replication closes its streams in a task, so the workers must still run.
     context.member().close();
+
+    // Running requests are told to end, and waiting writes are answered. A write waits for a
+    // ticket, then for the lane, then for its write concern. These close in that order, because a
+    // write that passed an earlier one could otherwise begin a later wait that nobody ends.
     context.operations().killAll(ErrorCode.INTERRUPTED_AT_SHUTDOWN);
     context.requestHooks().flow().close();
     context.engine().stopWrites();
     context.concerns().close();
+
+    // The workers discard tasks from here on, and the steps above may need them for replies.
     boolean quiet = ports.workers().stop();
+
+    // After the workers, which could open new ones, and before the store that they hold closes.
     context.cursors().closeAll();
     checkpoints.closeAll();
     return quiet;
