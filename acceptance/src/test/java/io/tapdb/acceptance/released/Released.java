@@ -20,7 +20,10 @@ final class Released {
 
   private Released() {}
 
-  /** The version whose nodes the tests start: this one, or that of {@code -Dperf.launcher}. */
+  /**
+   * The version whose nodes the tests start: this one, or the version of the launcher in {@code
+   * -Dperf.launcher}.
+   */
   static String version() throws IOException {
     if (NodeUnderTest.launcher().isEmpty()) {
       return Version.TEXT;

@@ -173,7 +173,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** The same without validating the collections. */
+  /** Ends the process as {@link #close} does, without validating the collections. */
   public void stop() {
     process.destroy();
     try {

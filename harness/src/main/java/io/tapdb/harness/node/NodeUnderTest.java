@@ -27,13 +27,13 @@ public final class NodeUnderTest implements AutoCloseable {
 
   /**
    * Starts a node on a directory with additional options: through the launcher named by {@code
-   * -Dperf.launcher}, else through that of this checkout.
+   * -Dperf.launcher}, else through this checkout's launcher.
    */
   public static NodeUnderTest start(Path dbpath, String... options) throws IOException {
     return start(launcher(), dbpath, options);
   }
 
-  /** As above, through the launcher of another build. */
+  /** Starts a node on a directory through the launcher of another build. */
   public static NodeUnderTest start(String launcher, Path dbpath, String... options)
       throws IOException {
     List<String> arguments = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class NodeUnderTest implements AutoCloseable {
     return process(arguments, List.of());
   }
 
-  /** As above, with JVM flags that take precedence over the usual ones. */
+  /** Starts a node's process with JVM flags that take precedence over the usual ones. */
   public static ChildProcess process(List<String> arguments, List<String> jvmFlags)
       throws IOException {
     return process(launcher(), arguments, jvmFlags);
@@ -69,9 +69,9 @@ public final class NodeUnderTest implements AutoCloseable {
   }
 
   /**
-   * As above, through the launcher of another build.
+   * Starts a node's process through the launcher of another build.
    *
-   * @param launcher path of the launcher, or an empty string for that of this checkout
+   * @param launcher path of the launcher, or an empty string for this checkout's launcher
    */
   public static ChildProcess process(String launcher, List<String> arguments, List<String> jvmFlags)
       throws IOException {
@@ -83,7 +83,7 @@ public final class NodeUnderTest implements AutoCloseable {
   /**
    * The beginning of a command line for a node or a tool.
    *
-   * @param launcher path of a launcher, or an empty string for that of this checkout, which then
+   * @param launcher path of a launcher, or an empty string for this checkout's launcher, which then
    *     builds nothing: without a current build, it runs this process's classes
    */
   public static List<String> command(String launcher, String name) {

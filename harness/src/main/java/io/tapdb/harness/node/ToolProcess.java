@@ -29,7 +29,8 @@ public final class ToolProcess implements AutoCloseable {
   }
 
   /**
-   * Starts a tool through the launcher of the benchmarks, or else through that of this checkout.
+   * Starts a tool through the launcher named by {@code -Dperf.launcher}, else through this
+   * checkout's launcher.
    */
   public static ToolProcess start(Object... arguments) throws IOException {
     return startThrough(NodeUnderTest.launcher(), arguments);
@@ -51,7 +52,7 @@ public final class ToolProcess implements AutoCloseable {
     return runThrough(NodeUnderTest.launcher(), arguments);
   }
 
-  /** The same with the launcher of another build. */
+  /** Runs a tool to its end through the launcher of another build. */
   public static ToolProcess runThrough(String launcher, Object... arguments)
       throws IOException, InterruptedException {
     ToolProcess tool = startThrough(launcher, arguments);

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The CPU time of a node process, as Linux reports it, without that of its compilers. Unlike the
- * time on a clock, it does not grow while other processes have the machine.
+ * The CPU time of a node process, as Linux reports it, without the time of its JIT compilers.
+ * Unlike the time on a clock, it does not grow while other processes have the machine.
  */
 public final class NodeCpu {
   private static final Pattern COMPILER = Pattern.compile("C[12] CompilerThre");

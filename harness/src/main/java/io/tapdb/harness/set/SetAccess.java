@@ -91,7 +91,7 @@ public final class SetAccess {
         : "tapdb://" + rest + uriOptions;
   }
 
-  /** The same URI for a client that may do everything. */
+  /** The URI for a client that may do everything. */
   TapUri ofControl(String rest) {
     TapUri uri = TapUri.parse(uri(rest));
     return needsLogin()

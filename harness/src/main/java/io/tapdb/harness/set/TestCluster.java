@@ -56,7 +56,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * As above, with the members of another build.
+   * Starts a set whose members run another build.
    *
    * @param launcher path of its launcher
    */

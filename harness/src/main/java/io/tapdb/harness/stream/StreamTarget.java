@@ -32,20 +32,20 @@ public record StreamTarget(
     return database(ADMIN).with("allChangesForCluster", true);
   }
 
-  /** The same with an option. */
+  /** This target with one more option. */
   public StreamTarget with(String option, Object value) {
     return new StreamTarget(
         database, collection, new Document(options).append(option, value), stages);
   }
 
-  /** The same with a further stage. */
+  /** This target with a further stage. */
   public StreamTarget then(Document stage) {
     List<Document> more = new ArrayList<>(stages);
     more.add(stage);
     return new StreamTarget(database, collection, options, more);
   }
 
-  /** The same from a place on that another stream has reached. */
+  /** This target, resumed after a place that another stream has reached. */
   public StreamTarget after(Document place) {
     return with("resumeAfter", place);
   }

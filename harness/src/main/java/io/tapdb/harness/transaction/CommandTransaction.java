@@ -39,7 +39,7 @@ public final class CommandTransaction {
     return this;
   }
 
-  /** The same transaction, with its next commands sent by another client. */
+  /** This transaction, with its next commands sent by another client. */
   public CommandTransaction through(TapClient other) {
     CommandTransaction same = new CommandTransaction(other, session, number);
     same.begun = begun;
@@ -120,7 +120,7 @@ public final class CommandTransaction {
     commit(new Document("w", "majority").append("wtimeout", CONCERN_TIMEOUT_MILLIS));
   }
 
-  /** As above, with this write concern. */
+  /** Commits with this write concern. */
   public void commit(Document writeConcern) {
     Document reply = end(new Document("commitTransaction", 1).append("writeConcern", writeConcern));
     if (reply.containsKey("writeConcernError")) {

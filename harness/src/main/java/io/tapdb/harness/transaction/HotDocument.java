@@ -78,7 +78,7 @@ public final class HotDocument {
     }
   }
 
-  /** The number that the document has, which must be that of all commits. */
+  /** The number that the document has, which must equal the number of all commits. */
   public long counted() {
     return client.database().collection(COUNTERS).findOne(COUNTER).getInteger("n");
   }

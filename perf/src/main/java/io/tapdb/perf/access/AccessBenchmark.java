@@ -57,7 +57,7 @@ public final class AccessBenchmark implements Callable<Integer> {
   enum Part {
     /** Point reads of a user with roles, compared with an open set. */
     RIGHTS,
-    /** The same over TLS. */
+    /** Point reads of a user with roles over TLS, compared with an open set. */
     TLS,
     /** Writes while other clients log in, compared with writes alone. */
     LOGINS

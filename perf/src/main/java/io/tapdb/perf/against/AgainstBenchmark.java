@@ -44,7 +44,7 @@ public final class AgainstBenchmark implements Callable<Integer> {
   private static final String THIS = "this";
   private static final String OTHER = "other";
 
-  /** Copies are verified, which those of earlier releases were not. */
+  /** This build verifies its copies, and earlier releases do not. */
   private static final double MIN_SPEED_OF_COPIES = 0.85;
 
   @Option(names = "--launcher", required = true, description = "the other build's tapdb")

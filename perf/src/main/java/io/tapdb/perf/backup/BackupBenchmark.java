@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures backups and restores of one large collection in a set of three members, in turns with
- * those of NATS JetStream and PostgreSQL.
+ * backups and restores of NATS JetStream and PostgreSQL.
  */
 @CommandLine.Command(
     name = "backup",
@@ -78,7 +78,7 @@ public final class BackupBenchmark implements Callable<Integer> {
   enum Part {
     /** Documents that hardly compress: a backup, a second one, and a restore into a directory. */
     RANDOM,
-    /** The same for documents that are all the same. */
+    /** The steps of {@link #RANDOM}, with documents that are all equal. */
     REPETITIVE,
     /** With either: restores into a running set. */
     RUNNING,

@@ -76,7 +76,7 @@ final class SetBackups {
     return copy(other, "--dir", dir);
   }
 
-  /** The same straight from the set. */
+  /** Copies into another set straight from the running set. */
   double online(TestCluster other) throws IOException, InterruptedException {
     return copy(other, "--from", set.uri(""));
   }

@@ -57,7 +57,7 @@ final class CheckedSet {
     return sum / set.size();
   }
 
-  /** The CPU time of all members together, without that of their compilers. */
+  /** The CPU time of all members together, without the time of their JIT compilers. */
   long cpuMillis() {
     return processes.stream().mapToLong(each -> each.now().total()).sum();
   }

@@ -73,7 +73,7 @@ public final class MigrateBenchmark implements Callable<Integer> {
   enum Part {
     /** Copies prices of 170 bytes with one index, and finishes. */
     SMALL,
-    /** The same with a text in each, which makes 2 GB. */
+    /** Copies prices with a text in each, which makes 2 GB, and finishes. */
     LARGE,
     /** Follows each kind of {@link Writes}. */
     FOLLOW

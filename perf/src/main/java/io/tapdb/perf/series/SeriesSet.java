@@ -62,7 +62,8 @@ record SeriesSet(String name, Product product, ServerSet servers) {
 
   /**
    * The bytes of the primary's data and indexes on disk, without the oplog. For TapDB these are all
-   * files of tables; for MongoDB those of the database, less the space that is free within them.
+   * files of tables; for MongoDB the files of the database, less the space that is free within
+   * them.
    */
   long space() throws IOException {
     if (product instanceof MongoDb) {

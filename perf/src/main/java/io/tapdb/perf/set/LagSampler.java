@@ -37,8 +37,8 @@ final class LagSampler implements AutoCloseable {
      * One sample.
      *
      * @param second time since the beginning
-     * @param others the {@code optimes} of the other running members, requested before those of the
-     *     primary
+     * @param others the {@code optimes} of the other running members, requested before the
+     *     primary's
      */
     void add(double second, List<Document> others, Document primary);
   }

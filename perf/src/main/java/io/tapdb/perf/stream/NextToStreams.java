@@ -13,7 +13,7 @@ final class NextToStreams implements Work {
   private StreamReaders readers;
 
   /**
-   * The same work with streams.
+   * Work that runs while streams are open.
    *
    * @param open opens them, before each interval
    */

@@ -50,7 +50,7 @@ public final class StreamBenchmark implements Callable<Integer> {
   /** Bytes that are the same but for what the set logs by itself. */
   private static final double SAME = 1.01;
 
-  /** The same with the headers of batches, whose number depends on the load. */
+  /** Like {@link #SAME}, with room for the headers of batches, whose number depends on the load. */
   private static final double SAME_IN_BATCHES = 1.05;
 
   private static final double MILLI = 1e6;
@@ -101,7 +101,7 @@ public final class StreamBenchmark implements Callable<Integer> {
     FOLLOWED,
     /** How soon one stream shows a write. */
     DELAY,
-    /** The same with 1,000 streams of one collection. */
+    /** How soon 1,000 streams of one collection show a write. */
     MANY,
     /** Updates of documents whose images are stored. */
     IMAGES,

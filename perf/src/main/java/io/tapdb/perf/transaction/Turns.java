@@ -60,7 +60,7 @@ public record Turns(double warmUp, int pairs, double seconds) {
    * Does both kinds of work at the same time, each with that many clients and in processes of its
    * own. Whatever slows the machine down then affects both alike, so small differences show.
    *
-   * @return the CPU time for an operation of the first, as a ratio of that of the second
+   * @return the first work's CPU time for an operation, divided by the second work's
    */
   public PairedRatio compareAtOnce(int clients, Work first, Work second) {
     PairedRatio ratio = new PairedRatio();

@@ -72,7 +72,7 @@ final class UpdateLoad {
     }
   }
 
-  /** The same as retryable writes, which drivers send unless they are told otherwise. */
+  /** Updates documents with retryable writes, which drivers send unless they are told otherwise. */
   void retryable(int documents) {
     Documents my = mine.get();
     for (int i = 0; i < documents; i++) {

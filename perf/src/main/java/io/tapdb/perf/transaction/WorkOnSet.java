@@ -20,7 +20,7 @@ public record WorkOnSet(TestCluster set, List<Integer> members, ThreadLoop.Opera
     return new WorkOnSet(set, IntStream.range(0, set.size()).boxed().toList(), operation);
   }
 
-  /** The same, counting only the members other than the primary. */
+  /** Work that counts only the members other than the primary. */
   public static WorkOnSet ofSecondaries(TestCluster set, ThreadLoop.Operation operation) {
     int primary = set.primary();
     List<Integer> others =

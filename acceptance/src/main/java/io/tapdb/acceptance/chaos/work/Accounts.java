@@ -127,7 +127,7 @@ public final class Accounts implements Workload {
     return new Document("$inc", new Document(BALANCE, amount));
   }
 
-  /** The same with balances that the client has read and computed. */
+  /** Transfers an amount by replacing both balances, which the client has read and computed. */
   private static boolean replace(CommandTransaction transaction, int from, int to, long amount) {
     long left = balance(transaction, from) - amount;
     long more = balance(transaction, to) + amount;
