@@ -421,7 +421,7 @@ public final class ReplicaNode implements AutoCloseable {
     sessions.stop();
     jobs.stop();
 
-    // Replication closes its streams in a task, so the workers must still run.
+    // Before the engine is stopped: a rollback or an initial sync would open a new one.
     context.member().close();
 
     // Running requests are told to end, and waiting writes are answered. A write waits for a
@@ -432,7 +432,7 @@ public final class ReplicaNode implements AutoCloseable {
     context.engine().stopWrites();
     context.concerns().close();
 
-    // The workers discard tasks from here on, and the steps above may need them for replies.
+    // The workers discard tasks from here on, and steps above need some: each link closes in one.
     boolean quiet = ports.workers().stop();
 
     // After the workers, which could open new ones, and before the store that they hold closes.
