@@ -30,6 +30,7 @@ class DocsTest {
           "PostgreSQL",
           "PyMongo",
           "MongoEngine",
+          "ReturnDocument",
           "WiredTiger",
           "TigerBeetle",
           "MongoServerError",
