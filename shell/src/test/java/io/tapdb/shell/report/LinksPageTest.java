@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The session of links.md and the NATS table of migrating.md, typed into a real set of one. */
+/** Types the session of links.md and the table of from-nats-jetstream.md into a set of one. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(120)
 @Tag("release")
@@ -161,7 +161,7 @@ class LinksPageTest {
     }
     List<String> drawn =
         ARROW
-            .matcher(Files.readString(DOCS.resolve("replication.svg")))
+            .matcher(Files.readString(DOCS.resolve("pictures/replication.svg")))
             .results()
             .map(arrow -> "\"shop." + arrow.group(1) + "\" -> " + arrow.group(2))
             .toList();
@@ -197,7 +197,7 @@ class LinksPageTest {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
     List<MatchResult> rows =
-        ROW.matcher(section("start/migrating.md", "Coming from NATS JetStream")).results().toList();
+        ROW.matcher(section("start/from-nats-jetstream.md", "Streams")).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
     for (MatchResult row : rows) {
       engine.eval("var last = " + row.group(2).replace("127.0.0.1:27117", node.host()), "page");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the example, cluster-replication.md and the DolphinDB table of migrating.md. */
+/** Types the example, cluster-replication.md and the table of from-dolphindb.md. */
 @Timeout(900)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("release")
@@ -254,9 +254,9 @@ class ClusterReplicationPageTest {
   void eachRowOfTheTableDoesWhatItSays() throws IOException {
     Map<String, String> effects = new LinkedHashMap<>();
     EFFECTS.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> effects.put(row[0], row[1]));
-    String page = Files.readString(ROOT.resolve("docs/start/migrating.md"));
+    String page = Files.readString(ROOT.resolve("docs/start/from-dolphindb.md"));
     List<MatchResult> rows =
-        ROW.matcher(page.substring(page.indexOf("## Coming from DolphinDB"))).results().toList();
+        ROW.matcher(page.substring(page.indexOf("## Cluster replication"))).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyElementsOf(effects.keySet());
     for (MatchResult row : rows) {
       Side side = row.group(2).equals("origin") ? origin : replica;
