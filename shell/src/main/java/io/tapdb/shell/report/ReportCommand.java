@@ -4,6 +4,7 @@ package io.tapdb.shell.report;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
+import io.tapdb.driver.TapUri;
 import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.cli.LoginOptions;
 import io.tapdb.shell.cli.Secrets;
@@ -56,6 +57,12 @@ public final class ReportCommand implements Callable<Integer> {
   @Option(names = "--json", description = "prints JSON instead of tables")
   private boolean json;
 
+  @Option(
+      names = "--support",
+      paramLabel = "FILE",
+      description = "instead writes what a bug report needs, without documents or secrets")
+  private Path support;
+
   @Mixin private LoginOptions login = new LoginOptions();
 
   @Spec private CommandSpec spec;
@@ -64,8 +71,14 @@ public final class ReportCommand implements Callable<Integer> {
   public Integer call() {
     String uri = word(true, Connection.DEFAULT_URI);
     String collection = word(false, null);
-    try (TapClient client = Connection.open(login.applyTo(uri), "tapdb-report")) {
-      return report(client, collection);
+    if (support != null && (collection != null || dot != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "--support takes a URI, but no collection and no --dot");
+    }
+    try {
+      return support == null
+          ? report(login.applyTo(uri), collection)
+          : new SupportReport(login.applyTo(uri)).writeTo(support);
     } catch (IllegalArgumentException | TapException failed) {
       System.err.println("tapdb: cannot connect: " + Secrets.masked(failed.getMessage()));
       return Connection.CANNOT_CONNECT;
@@ -80,6 +93,12 @@ public final class ReportCommand implements Callable<Integer> {
           spec.commandLine(), "give one URI, which begins with tapdb://, and one collection");
     }
     return found.isEmpty() ? otherwise : found.getFirst();
+  }
+
+  private int report(TapUri uri, String collection) {
+    try (TapClient client = Connection.open(uri, "tapdb-report")) {
+      return report(client, collection);
+    }
   }
 
   private int report(TapClient client, String collection) {
