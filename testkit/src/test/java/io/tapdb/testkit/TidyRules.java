@@ -30,7 +30,13 @@ final class TidyRules {
               .split(" "));
 
   static final List<String> ROOT_DOCS =
-      List.of("README.md", "ARCHITECTURE.md", "CHANGELOG.md", "LICENSE");
+      List.of(
+          "README.md",
+          "ARCHITECTURE.md",
+          "CHANGELOG.md",
+          "CONTRIBUTING.md",
+          "SECURITY.md",
+          "LICENSE");
 
   private static final Set<String> OTHER_ROOT_FILES =
       Set.of("docs", "examples", "tapdb", "pom.xml", "target");

@@ -49,6 +49,8 @@ class DocsTest {
           "JavaScript",
           "ErrorProne",
           "GitHub",
+          "MkDocs",
+          "CycloneDX",
           "EdDSA",
           "MiB",
           "KiB",
