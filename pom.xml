@@ -92,6 +92,8 @@
 
     <!-- packages: its jar has the texts of the SPDX licence list -->
     <cyclonedx.version>12.2.0</cyclonedx.version>
+    <!-- Only packages have lists of dependencies: the launcher and the profiles whose tests make packages name a phase. -->
+    <sbom.phase>none</sbom.phase>
 
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
@@ -566,6 +568,28 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
+        <!-- Lists the jars of a node, and those inside the embedded library. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <id>sbom</id>
+              <phase>${sbom.phase}</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+              <configuration>
+                <includeProvidedScope>false</includeProvidedScope>
+                <outputFormat>json</outputFormat>
+                <outputDirectory>${dist.dir}</outputDirectory>
+                <outputName>${project.artifactId}.cdx</outputName>
+                <skipAttach>true</skipAttach>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.xolstice.maven.plugins</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
@@ -853,6 +877,7 @@
       <properties>
         <excluded.test.groups>soak</excluded.test.groups>
         <test.groups>release</test.groups>
+        <sbom.phase>package</sbom.phase>
         <default.tier>false</default.tier>
         <full.tier.jit>-XX:TieredStopAtLevel=1</full.tier.jit>
       </properties>
@@ -873,6 +898,7 @@
       <properties>
         <excluded.test.groups/>
         <test.groups>soak</test.groups>
+        <sbom.phase>package</sbom.phase>
         <default.tier>false</default.tier>
       </properties>
     </profile>

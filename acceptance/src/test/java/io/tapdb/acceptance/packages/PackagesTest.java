@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.acceptance.packages.Packages.Run;
 import io.tapdb.harness.set.Ports;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +15,10 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bson.Document;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Packages.Shared.class)
 class PackagesTest {
   private static final int NOT_POSSIBLE_HERE = 77;
+  private static final String SBOM = "sbom.cdx.json";
+  private static final Pattern CLASSIFIER = Pattern.compile("classifier=([^&]+)");
   private static final Pattern LINK = Pattern.compile("\\]\\((?!\\w+:)([^)#]+)");
 
   private static List<Path> files(Path directory, String ending) throws IOException {
@@ -43,6 +49,7 @@ class PackagesTest {
 
     assertThat(help).contains("examples are in " + top + "\n");
     assertThat(pages).contains(top.resolve("README.md"), top.resolve("docs/start/installing.md"));
+    assertThat(pages).contains(top.resolve("CONTRIBUTING.md"), top.resolve("SECURITY.md"));
     for (Path page : pages) {
       for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
         assertThat(page.resolveSibling(link.group(1))).as("a link of %s", page).exists();
@@ -76,6 +83,45 @@ class PackagesTest {
           .contains("META-INF/NOTICE", "META-INF/tapdb/class-path")
           .noneMatch(name -> name.matches(".*(js-language|truffle|tapdb-shell).*"));
     }
+  }
+
+  @Test
+  void theListOfDependenciesHasExactlyTheJarsOfTheArchive(Packages packages) throws IOException {
+    Path top = packages.unpacked();
+    Assumptions.assumeTrue(
+        System.getProperty("tapdb.build") != null || Files.exists(top.resolve(SBOM)),
+        "run ./tapdb package");
+    assertThat(files(top.resolve("app"), ".jar"))
+        .map(jar -> jar.getFileName().toString())
+        .containsExactlyInAnyOrderElementsOf(listedJars(Files.readString(top.resolve(SBOM))));
+  }
+
+  @Test
+  void theEmbeddedLibraryListsExactlyTheJarsInsideIt(Packages packages) throws IOException {
+    Assumptions.assumeTrue(
+        Files.exists(Build.PROJECT.resolve("embedded/target/content")), "run ./tapdb package");
+    try (FileSystem jar = FileSystems.newFileSystem(packages.file(".jar"))) {
+      String sbom = Files.readString(jar.getPath("META-INF", SBOM));
+      assertThat(files(jar.getPath("META-INF/tapdb"), ".jar"))
+          .map(nested -> nested.getFileName().toString())
+          .containsExactlyInAnyOrderElementsOf(listedJars(sbom));
+    }
+  }
+
+  /** The files that a CycloneDX list stands for, named as Maven names them. */
+  private static List<String> listedJars(String sbom) {
+    Document list = Document.parse(sbom);
+    assertThat(list).containsEntry("bomFormat", "CycloneDX");
+    return list.getList("components", Document.class).stream()
+        // such a dependency only groups jars
+        .filter(each -> !each.getString("purl").contains("type=pom"))
+        .map(
+            each -> {
+              Matcher classifier = CLASSIFIER.matcher(each.getString("purl"));
+              String ending = classifier.find() ? "-" + classifier.group(1) + ".jar" : ".jar";
+              return each.getString("name") + "-" + each.getString("version") + ending;
+            })
+        .toList();
   }
 
   @Test
