@@ -50,6 +50,7 @@ class DocsTest {
           "ErrorProne",
           "GitHub",
           "MkDocs",
+          "IntelliJ",
           "CycloneDX",
           "EdDSA",
           "MiB",
