@@ -95,7 +95,7 @@ final class OrAccess {
     }
     List<List<Access>> branches = branches(or, pushed, null);
     addUnion(name, branches, beside);
-    if (sort != null && paths.scope().spec().wanted() > 0 && beside.isEmpty()) {
+    if (sort != null && paths.scope().spec().window().likely().limit() > 0 && beside.isEmpty()) {
       addUnion(name + " of keys", withSortKeys(branches), beside);
     }
     if (required && found.isEmpty()) {

@@ -66,6 +66,15 @@ class PipelineWorkTest {
   }
 
   @Test
+  void aUnionSortsKeysForALimitBehindOtherStages() {
+    engine.createIndex("{key: {g: 1}}");
+    examines(
+        """
+        {$match: {$or: [{g: {$gt: 0}}, {a: 1, u: 1}]}}, {$sort: {at: 1}}, {$unwind: "$t"}, {$limit: 4} | 4 | 245 | 10
+        """);
+  }
+
+  @Test
   void aFilterPassesRenamesGroupsAndRedactions() {
     examines(
         """
