@@ -38,10 +38,16 @@ validation:
 nav:
   - Overview:
       - README.md
+      - docs/index.md
       - CHANGELOG.md
   - Start:
+      - docs/start/first-steps.md
+      - docs/start/concepts.md
+      - docs/start/supported-systems.md
       - docs/start/installing.md
       - docs/start/migrating.md
+      - docs/start/from-dolphindb.md
+      - docs/start/from-nats-jetstream.md
   - Use:
       - docs/use/shell.md
       - docs/use/driver.md
@@ -56,6 +62,8 @@ nav:
       - docs/use/collation.md
       - docs/use/integrations.md
   - Operate:
+      - docs/operate/production.md
+      - docs/operate/troubleshooting.md
       - docs/operate/replica-set.md
       - docs/operate/forming.md
       - docs/operate/kubernetes.md
@@ -66,6 +74,12 @@ nav:
       - docs/operate/backup.md
       - docs/operate/copying.md
       - docs/operate/operations.md
+      - docs/operate/failover.md
+      - docs/operate/syncing.md
+      - docs/operate/upgrading.md
+      - docs/operate/damage.md
+      - docs/operate/disk-and-memory.md
+      - docs/operate/logs.md
       - docs/operate/console.md
       - docs/operate/metrics.md
   - Replicate:
@@ -75,6 +89,7 @@ nav:
       - docs/reference/compatibility.md
       - docs/reference/commands.md
       - docs/reference/configuration.md
+      - docs/reference/migrate.md
       - docs/reference/privileges.md
       - docs/reference/log-messages.md
       - docs/reference/performance.md
@@ -82,9 +97,10 @@ nav:
       - docs/reference/glossary.md
   - Contribute:
       - CONTRIBUTING.md
-      - ARCHITECTURE.md
       - docs/contribute/developing.md
+      - ARCHITECTURE.md
       - docs/contribute/testing.md
+      - docs/contribute/testing-the-chart.md
       - docs/contribute/releasing.md
       - SECURITY.md
       - Decisions: docs/adr/

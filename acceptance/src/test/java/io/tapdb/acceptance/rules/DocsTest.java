@@ -145,6 +145,18 @@ class DocsTest {
     }
   }
 
+  /** The site lists the decision records by their directory. */
+  @Test
+  void everyPageOfTheManualIsInTheNavigationOfTheSite() throws IOException {
+    Set<String> manual = new TreeSet<>();
+    pages.stream()
+        .map(Source::path)
+        .filter(path -> path.matches("[^/]+|docs/(?!adr/).+"))
+        .forEach(manual::add);
+    Set<String> listed = Docs.found(source("dist/site/mkdocs.yml"), "(?m) (\\S+\\.md)$");
+    assertSame("dist/site/mkdocs.yml: an entry in nav", listed, manual);
+  }
+
   @Test
   void everyDecisionRecordHasAllSections() {
     List<Source> decisions =
