@@ -36,6 +36,8 @@ class KeptDefinitionsTest {
       {insert: 'a', documents: [{_id: 1}]}
       {insert: 'a.b', documents: [{_id: 1}]}
       {createIndexes: 'a', indexes: [{key: {b: 1}, name: 'b'}, {key: {c: 1}, name: 'b.c'}]}
+      {createIndexes: 'visits', indexes: [{key: {at: 1}, name: 'at', expireAfterSeconds: 60}]}
+      {createIndexes: 'logins', indexes: [{key: {at: 1}, name: 'at', expireAfterSeconds: 90}]}
       {insert: 'c', documents: [{_id: 1}], $db: 'scratch'}""";
 
   /** A batch applies inserts last, which must not make the target delete. */
@@ -80,7 +82,17 @@ class KeptDefinitionsTest {
 
         play(next, ON_THE_WAY_BACK);
         Move.await(back, "the way back", () -> documents(old, "a").size() == 2);
-        assertFinishes(new Move(next.uri(), old.uri()).run("finish", 0));
+        renameAndAwait(next, "a", "z", old, back);
+        renameAndAwait(next, "z", "a", old, back);
+        try (ToolProcess finish =
+            new Move(next.uri(), old.uri())
+                .start("finish", "--exclude=shop.visits.$at", "--exclude=shop.logins")) {
+          Move.awaitExit(finish, 0);
+          assertThat(Move.awaitEvent(finish, "excluded").getList("names", String.class))
+              .containsAll(LEFT_OUT)
+              .contains("shop.z.$b.c");
+          assertThat(Move.awaitEvent(finish, "finished").getBoolean("blocked")).isTrue();
+        }
         Move.awaitExit(back, 0);
       }
       assertSameDocuments(old, next);
@@ -89,6 +101,15 @@ class KeptDefinitionsTest {
       assertThat(old.databases()).contains("scratch");
       assertThat(definitions(old)).isEqualTo(definitions);
     }
+  }
+
+  private static void renameAndAwait(
+      Deployment at, String from, String to, Deployment follower, ToolProcess tool) {
+    at.run("{renameCollection: 'shop." + from + "', to: 'shop." + to + "', $db: 'admin'}");
+    Move.await(
+        tool,
+        "the rename",
+        () -> follower.run("{count: '" + to + "'}").getNumber("n").intValue() == 2);
   }
 
   private static void assertFinishes(ToolProcess finish) {

@@ -12,6 +12,7 @@ import io.tapdb.tools.migrate.verify.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
@@ -89,7 +90,7 @@ class VerdictTest {
       tapdb.run("{create: 'view', viewOn: 'items'}");
       old.run("{create: 'late'}");
 
-      assertThat(verification.withOverlooked(Difference.ofDefinitions(move.route, false)))
+      assertThat(verification.withOverlooked(Difference.ofDefinitions(move.route, false, Set.of())))
           .map(each -> each.kind() + " " + each.namespace())
           .containsExactlyInAnyOrder(
               "definition more.empty",

@@ -21,6 +21,7 @@ import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import io.tapdb.tools.migrate.verify.Difference;
+import io.tapdb.tools.migrate.verify.OwnDatabases;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,7 @@ final class Cutover {
   private final Ledger ledger;
   private final Report report;
   private final UserWrites writes;
+  private final OwnDatabases own;
 
   /** Whether this process has to lift the block if it ends now. */
   private final AtomicBoolean owesLift = new AtomicBoolean();
@@ -61,6 +63,7 @@ final class Cutover {
     this.ledger = ledger;
     this.report = report;
     writes = new UserWrites(route.origin());
+    own = new OwnDatabases(route, ledger);
   }
 
   void run(Mover mover, Crew crew) {
@@ -194,7 +197,7 @@ final class Cutover {
   }
 
   private List<Difference> definitions() {
-    List<Difference> found = Difference.ofDefinitions(route, false);
+    List<Difference> found = Difference.ofDefinitions(route, false, own.names());
     Move move = ledger.move();
     if (move.carriesUsers()) {
       found.addAll(Difference.ofLogins(route, Optional.of(move)));
@@ -203,6 +206,7 @@ final class Cutover {
   }
 
   private void requireEqual(Verification verification, List<Difference> definitions) {
+    report.ownDatabases(persist(own::names));
     if (!report.verdict(verification, definitions)) {
       throw Failure.lasting(
           "the two sides differ, so the move is not finished; tapdb migrate run --recopy DB.COLLECTION copies a collection again");

@@ -3,6 +3,7 @@ package io.tapdb.tools.migrate;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.tools.backup.Terminal;
+import io.tapdb.tools.migrate.move.Mover;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
@@ -174,8 +175,8 @@ public final class MigrateCommand {
     } catch (Failure failure) {
       report.warn(failure.getMessage());
       return failure.passes() || failure.is(ErrorCode.FAILED_TO_PARSE) ? 2 : 1;
-    } catch (Lease.Lost lost) {
-      report.warn(lost.getMessage());
+    } catch (Lease.Lost | Mover.Outdated overtaken) {
+      report.warn(overtaken.getMessage());
       return 1;
     }
   }

@@ -18,6 +18,7 @@ import io.tapdb.tools.migrate.state.Move;
 import io.tapdb.tools.migrate.state.Progress;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Onlooker;
+import io.tapdb.tools.migrate.verify.OwnDatabases;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +81,6 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
 
   /** Works on a move until it is finished, and stands by while another process finishes it. */
   private void follow(Move move, Consumer<Mover> first) {
-    Route route = route(move.scope());
     Ledger ledger = new Ledger(target, move.id());
     for (Lease.Claim claim = Lease.Claim.RUN;
         persist(ledger::move).ended() == 0;
@@ -88,15 +88,13 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
       Consumer<Mover> prepare = claim == Lease.Claim.RUN ? first : any -> {};
       try {
         hold(
-            route,
+            route(persist(ledger::move).scope()),
             ledger,
             claim,
             (mover, crew) -> {
               prepare.accept(mover);
               warnOfBlock();
-              while (true) {
-                mover.step();
-              }
+              mover.stepUntilOutdated();
             });
       } catch (Lease.Lost lost) {
         report.say("Another tapdb migrate has taken this move over; standing by");
@@ -114,6 +112,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
       Move move = persist(lease::fence);
       if (!move.isSwitched()) {
         Waits.insist(report::warn, () -> liftLeftBlock(ledger));
+        Waits.insist(report::warn, new OwnDatabases(route, ledger)::note);
         work.accept(mover, crew);
       } else if (move.ended() == 0) {
         mover.end();
@@ -177,22 +176,24 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
   }
 
   boolean verify() {
-    // --ns may name a part of a move
-    Optional<Move> move =
-        persist(
-            () ->
-                reversible()
-                    .or(this::own)
-                    .or(() -> Move.choose(Ledger.moves(target), origin.identity(), List.of())));
+
+    Optional<Move> forward = persist(this::reversible);
+    Optional<Move> inward = forward.isPresent() ? Optional.empty() : persist(this::ownOrWhole);
+    Optional<Move> move = forward.or(() -> inward);
     Scope whole = move.map(Move::scope).orElse(options.scope());
     Selection chosen = (options.names.isEmpty() ? whole : options.scope()).selection();
     Route route = route(narrowed(new Scope(chosen, whole.excluded())));
     report.leftOut(route.scope());
     Optional<Ledger> open = move.filter(Move::isOpen).map(known -> new Ledger(target, known.id()));
     options.scope().selection().requireAllIn(persist(route.atOrigin()::all), "the origin");
+    Supplier<Set<String>> own =
+        () ->
+            inward
+                .map(known -> new OwnDatabases(route, new Ledger(target, known.id())).names())
+                .orElse(Set.of());
     Supplier<List<Difference>> definitions =
         () -> {
-          List<Difference> found = Difference.ofDefinitions(route, open.isEmpty());
+          List<Difference> found = Difference.ofDefinitions(route, open.isEmpty(), own.get());
           if (!options.noUsers && move.map(Move::carriesUsers).orElse(true)) {
             found.addAll(Difference.ofLogins(route, open.map(Ledger::move).or(() -> move)));
           }
@@ -215,6 +216,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         verification.complete(any -> true, VERIFY_ATTEMPTS, report::comparing);
         lasting.retainAll(persist(others));
       }
+      report.ownDatabases(persist(own));
       return report.verdict(verification, lasting);
     }
   }
@@ -225,6 +227,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Ledger ledger = new Ledger(target, move.id());
     requireStillValid(move);
     requireRights(route, move, reverse);
+    report.leftOut(route.scope());
     Cutover cutover = new Cutover(route, ledger, report);
     if (move.ended() == 0) {
       hold(route, ledger, Lease.Claim.FINISH, cutover::run);
@@ -232,7 +235,6 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     if (reverse) {
       Waits.insist(report::warn, () -> ledger.set(Ledger.Mark.REVERSE, true));
     }
-    report.leftOut(route.scope());
     cutover.announce();
     if (reverse) {
       report.say(
@@ -274,6 +276,11 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     return Move.choose(Ledger.moves(target), origin.identity(), options.chosen());
   }
 
+  /** The same, for an {@code --ns} that may name a part of a move. */
+  private Optional<Move> ownOrWhole() {
+    return own().or(() -> Move.choose(Ledger.moves(target), origin.identity(), List.of()));
+  }
+
   /** The latest move between the two, if it was finished in the other direction with --reverse. */
   private Optional<Move> reversible() {
     Optional<Move> own = own();
@@ -310,7 +317,8 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     if (!all.equals(move.excluded())) {
       new Ledger(target, move.id()).exclude(all);
       report.warn(
-          "what the target already has of the newly excluded stays there, without changes, expiry or cap");
+          "what the target already has of the newly excluded stays there, without changes"
+              + (isWayBack() ? "" : ", expiry or cap"));
     }
   }
 

@@ -117,6 +117,17 @@ final class Report implements AutoCloseable {
     }
   }
 
+  /** Names the databases of the target that are not compared, if any. */
+  void ownDatabases(Set<String> names) {
+    if (!names.isEmpty()) {
+      event(
+          "own",
+          "Not compared, since only the target had them when the move began: "
+              + String.join(", ", names),
+          doc("databases", names));
+    }
+  }
+
   void comparing(long documents) {
     say("comparing: " + Sizes.count(documents, "document"));
   }

@@ -166,6 +166,7 @@ final class Survey {
             .map(Copy::targetKey)
             .collect(Collectors.toSet());
     Set<String> databases = names.stream().map(Namespace::database).collect(Collectors.toSet());
+    Set<String> atOrigin = route.atOrigin().databases();
     for (Shape present : route.atTarget().all()) {
       boolean isShared = databases.contains(present.name().database());
       if (isShared && taken.contains(present.key())) {
@@ -176,6 +177,8 @@ final class Survey {
             "the target has data in it; drop it there, or leave it out with --exclude");
       } else if (names.contains(present.name())) {
         remark(present.name(), "the target's definition is replaced by that of the origin");
+      } else if (!atOrigin.contains(present.name().database())) {
+        remark(present.name(), "only the target has its database, which is not compared");
       } else {
         remark(
             present.name(),

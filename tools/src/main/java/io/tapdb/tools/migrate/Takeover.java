@@ -6,7 +6,6 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.tools.backup.Sizes;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Adaptation;
@@ -65,7 +64,7 @@ final class Takeover {
   boolean serve() {
     List<Move> ended = endMoves();
     ended.forEach(this::restore);
-    if (ended.isEmpty()) {
+    if (ended.isEmpty() && (names.isEmpty() || doubts.isEmpty())) {
       report.say(
           "No move was writing to this cluster: its data reach up to its own last write, and it lacks all that was written to the other since");
     }
@@ -99,11 +98,25 @@ final class Takeover {
     List<Move> all = Ledger.moves(side);
     List<Move> unfinished =
         all.stream()
-            .filter(move -> move.ended() == 0 && (names.isEmpty() || names.equals(move.names())))
+            .filter(move -> move.ended() == 0)
             .filter(move -> all.stream().noneMatch(later -> later.replaces(move)))
             .toList();
-    unfinished.forEach(move -> Lease.revoke(new Ledger(side, move.id())));
-    return unfinished;
+    if (!names.isEmpty() && all.stream().map(Move::names).noneMatch(names::equals)) {
+      unfinished.stream().filter(Move::isOpen).forEach(this::doubtChoice);
+    }
+    List<Move> meant =
+        unfinished.stream().filter(move -> names.isEmpty() || names.equals(move.names())).toList();
+    meant.forEach(move -> Lease.revoke(new Ledger(side, move.id())));
+    return meant;
+  }
+
+  /** The user may have meant this one, and would otherwise believe that it has ended. */
+  private void doubtChoice(Move goingOn) {
+    doubts.add(
+        "a move into this cluster goes on, and holds expiry back; to end it, repeat this "
+            + (goingOn.names().isEmpty()
+                ? "without --ns"
+                : "with --ns " + String.join(" --ns ", goingOn.names())));
   }
 
   private void restore(Move ended) {
@@ -127,7 +140,7 @@ final class Takeover {
             .all().stream().collect(Collectors.toMap(Shape::key, shape -> shape));
     HeldBack held = new HeldBack(ledger);
     boolean isAllHeld = ledger.has(Ledger.Mark.HELD);
-    present.forEach((key, shape) -> held.of(key).forEach(setting -> apply(shape, setting)));
+    present.forEach((key, shape) -> held.of(key).forEach(setting -> apply(held, shape, setting)));
     for (Copy copy : ledger.copies()) {
       Shape shape = present.get(copy.targetKey());
       if (shape == null) {
@@ -151,11 +164,9 @@ final class Takeover {
     }
   }
 
-  private void apply(Shape shape, Doc setting) {
-    Doc command =
-        new DocWriter().put("collMod", shape.name().collection()).copyAll(setting).build();
+  private void apply(HeldBack held, Shape shape, Doc setting) {
     try {
-      side.write(shape.name().database(), command);
+      held.release(shape, setting);
       report.say(shape.name() + ": restored " + setting);
     } catch (Failure failure) {
       if (failure.passes()) {

@@ -68,8 +68,17 @@ public record Scope(Selection selection, List<String> excluded) {
     return collection + ".$" + index;
   }
 
+  /** The names that the excluded indexes of a collection have once it is renamed. */
+  public List<String> indexesAfterRename(Namespace from, Namespace to) {
+    String prefix = nameOf(from, "");
+    return excluded.stream()
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> nameOf(to, name.substring(prefix.length())))
+        .toList();
+  }
+
   /** Whether it has an index of one of its collections. */
-  boolean hasIndex(Namespace collection, Doc index) {
+  public boolean hasIndex(Namespace collection, Doc index) {
     return !excluded.contains(nameOf(collection, Shape.nameOf(index)));
   }
 

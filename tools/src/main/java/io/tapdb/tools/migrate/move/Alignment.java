@@ -186,7 +186,21 @@ final class Alignment {
         && Listing.withoutIndexes(route.target(), name).isPresent();
   }
 
+  /** An index stays excluded under the new name of its collection, or the target would drop it. */
+  private void keepExclusions(List<Carried> renamed) {
+    Set<String> all = new TreeSet<>(route.scope().excluded());
+    renamed.forEach(
+        each ->
+            all.addAll(route.scope().indexesAfterRename(each.present.name(), each.shape.name())));
+    if (!route.scope().excluded().containsAll(all)) {
+      lease.require();
+      lease.ledger().exclude(List.copyOf(all));
+      throw new Mover.Outdated();
+    }
+  }
+
   private void rename(List<Carried> renamed) {
+    keepExclusions(renamed);
     Set<Namespace> wanted =
         renamed.stream().map(each -> each.shape.name()).collect(Collectors.toSet());
     for (Carried each : renamed) {

@@ -7,9 +7,9 @@ import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.feed.Batch;
 import io.tapdb.tools.migrate.feed.Feed;
-import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Consent;
+import io.tapdb.tools.migrate.state.HeldBack;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
@@ -34,6 +34,14 @@ import java.util.stream.Collectors;
 public final class Mover implements Pace, AutoCloseable {
   private static final int FOLLOW_MILLIS = 1000;
   private static final int REFRESH_MILLIS = 1000;
+
+  /** Ends the work on a route that excludes less than the stored move does by now. */
+  public static final class Outdated extends RuntimeException {
+    Outdated() {
+      super(
+          "a rename or another tapdb migrate has added an --exclude to this move; run this again");
+    }
+  }
 
   private final Route route;
   private final Lease lease;
@@ -82,8 +90,7 @@ public final class Mover implements Pace, AutoCloseable {
     closeFeed();
     Move move = lease.fence();
     if (!move.excluded().equals(route.scope().excluded())) {
-      throw Failure.lasting(
-          "another tapdb migrate has added an --exclude to this move; run this again");
+      throw new Outdated();
     }
     new Consent(route.origin(), lease.ledger()).require();
     carriesUsers = move.carriesUsers();
@@ -91,6 +98,9 @@ public final class Mover implements Pace, AutoCloseable {
     changes = Math.max(changes, lease.ledger().progress().changes());
 
     feed = route.feed(move.position());
+    if (!move.excluded().isEmpty() && lease.ledger().isWayBack(move)) {
+      new HeldBack(lease.ledger()).releaseExcluded(route.scope());
+    }
     alignment = new Alignment(route, lease, builds);
     for (Carried each : alignment.all()) {
       if (each.present.isCapped() && !each.isCopied() && route.atTarget().hasData(each.present)) {
@@ -126,6 +136,17 @@ public final class Mover implements Pace, AutoCloseable {
           old.all().forEach(old::drop);
           lease.advance(route.origin().now(), nothing -> {});
         });
+  }
+
+  /** Works until the move needs a mover with another route. */
+  public void stepUntilOutdated() {
+    try {
+      while (true) {
+        step();
+      }
+    } catch (Outdated outdated) {
+      route.warnings().accept("the move leaves out more from now on; verify names it");
+    }
   }
 
   /** Works for a second or two, or waits a moment if there is nothing to do. */

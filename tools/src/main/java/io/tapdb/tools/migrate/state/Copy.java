@@ -60,6 +60,10 @@ public record Copy(
         documents);
   }
 
+  public String database() {
+    return key.split("[./]", 2)[0];
+  }
+
   /** Whether the target has the origin's documents exactly as of that position. */
   public boolean isSettled(long position) {
     return rest != null && rest.isEmpty() && readAt <= position;

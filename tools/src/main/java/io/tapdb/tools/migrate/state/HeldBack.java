@@ -8,9 +8,12 @@ import static io.tapdb.tools.migrate.side.Bsons.text;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.tools.definitions.Shape;
+import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Session;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,33 @@ public final class HeldBack {
   /** Those of the collection with that key at the target. */
   public List<Doc> of(String key) {
     return stored.getOrDefault(key, List.of());
+  }
+
+  /**
+   * Gives the target those of the collections and indexes that were excluded after they were held
+   * back. No end of the move would do that.
+   */
+  public void releaseExcluded(Scope scope) {
+    for (Shape each : new Listing(ledger.target(), new Scope(scope.selection())).all()) {
+      List<Doc> kept = new ArrayList<>();
+      for (Doc setting : of(each.key())) {
+        Doc index = Bsons.part(setting, "index");
+        if (scope.has(each.name()) && (index.isEmpty() || scope.hasIndex(each.name(), index))) {
+          kept.add(setting);
+        } else if (index.isEmpty()
+            || each.indexes().stream().map(Shape::nameOf).anyMatch(Shape.nameOf(index)::equals)) {
+          release(each, setting);
+        }
+      }
+      keep(each.key(), kept);
+    }
+  }
+
+  /** Gives a collection of the target one of its settings. */
+  public void release(Shape present, Doc setting) {
+    ledger
+        .target()
+        .write(present.name().database(), present.command("collMod").copyAll(setting).build());
   }
 
   /** Stores them, unless they are stored already. */

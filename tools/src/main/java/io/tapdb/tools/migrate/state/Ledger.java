@@ -18,6 +18,8 @@ import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.side.Side;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** The stored state of one move. Only the holder of its {@link Lease} advances it. */
 public record Ledger(Side target, String id) {
@@ -81,6 +83,18 @@ public record Ledger(Side target, String id) {
   /** Stores all that the move leaves out from now on. */
   public void exclude(List<String> names) {
     store("exclude", names);
+  }
+
+  /** The databases that only the target had at the beginning, once they are stored. */
+  public Optional<List<String>> ownDatabases() {
+    return Optional.of(row(MOVES))
+        .filter(row -> row.has("ownDatabases"))
+        .map(row -> Bsons.elements(row, "ownDatabases", Value::string));
+  }
+
+  /** Stores them. */
+  public void storeOwnDatabases(Set<String> names) {
+    store("ownDatabases", names);
   }
 
   /** Lets a move go on that was abandoned at its origin before that timestamp. */

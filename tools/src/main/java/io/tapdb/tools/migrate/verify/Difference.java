@@ -47,8 +47,12 @@ public record Difference(String namespace, String kind, String text) {
         "the measurements of " + slice.times(series.timeField()) + " differ");
   }
 
-  /** The differences in definitions, from new listings of both sides. */
-  public static List<Difference> ofDefinitions(Route route, boolean hasEnded) {
+  /**
+   * The differences in definitions, from new listings of both sides.
+   *
+   * @param own the target's {@link OwnDatabases}
+   */
+  public static List<Difference> ofDefinitions(Route route, boolean hasEnded, Set<String> own) {
     Map<Namespace, Shape> present = new LinkedHashMap<>();
     route.atTarget().all().forEach(each -> present.put(each.name(), each));
     List<Difference> found = new ArrayList<>();
@@ -60,7 +64,7 @@ public record Difference(String namespace, String kind, String text) {
     }
     Set<String> foreign = present.isEmpty() ? Set.of() : ofOtherOrigins(route);
     present.values().stream()
-        .filter(each -> !foreign.contains(each.key()))
+        .filter(each -> !foreign.contains(each.key()) && !own.contains(each.name().database()))
         // older versions of MongoDB can only empty this one
         .filter(
             each -> !each.name().collection().equals("system.js") || route.atTarget().hasData(each))
