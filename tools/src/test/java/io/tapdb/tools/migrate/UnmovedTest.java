@@ -74,7 +74,10 @@ class UnmovedTest {
   void onlyDatabasesThatTheTargetHadBeforeAreNoDifference() {
     Stream.of("shop", "gone", "left").forEach(database -> insert(from, database, "a"));
     Stream.of("before", "shared").forEach(database -> insert(to, database, "b"));
+    from.write("shop", doc("create", "log", "capped", true, "size", 4096, "max", 9));
     copy();
+    // version 0.7.0 has not raised the caps either
+    to.write("shop", doc("collMod", "log", "cappedSize", 4096, "cappedMax", 9));
     from.write("gone", doc("dropDatabase", 1));
     assertThat(Tool.run(line("verify")).out())
         .contains("gone.a: it is only at the target", "began: before, shared", "1 difference");

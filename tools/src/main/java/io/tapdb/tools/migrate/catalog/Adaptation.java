@@ -55,6 +55,13 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
         option -> isFixed(option, origin));
   }
 
+  /** That in words. Caps that are not raised, as version 0.7.0 leaves them, are no difference. */
+  public List<String> differences(Shape present, Shape origin) {
+    boolean isLow = raisesCaps(present) && !Caps.areRaised(present.options());
+    return gap(isLow ? present.withOptions(Caps.raised(present.options())) : present, origin)
+        .differences();
+  }
+
   /** The fields of each {@code collMod} that a collection at the target gets at the end. */
   public static List<Doc> heldBack(Server source, Server target, Shape present, Shape origin) {
     Shape sized = Caps.withSizeOf(present, origin, target);
@@ -76,11 +83,9 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
 
   /** The definition for the target. */
   public Shape of(Shape origin) {
-    // before 6.0, MongoDB cannot change its caps, and never exceeds them
-    boolean raisesCaps =
-        origin.isCapped() && !hasEnded && source.major() >= 6 && target.major() >= 6;
+
     Map<String, Value> options =
-        fields(raisesCaps ? Caps.raised(origin.options()) : origin.options());
+        fields(raisesCaps(origin) ? Caps.raised(origin.options()) : origin.options());
     IDLE.forEach(options::remove);
     leftOut(origin).forEach(options::remove);
     if (!hasEnded) {
@@ -98,6 +103,11 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
         origin.uuid(),
         Bsons.of(options),
         origin.indexes().stream().map(index -> index(index, origin)).toList());
+  }
+
+  /** Before 6.0, MongoDB cannot change its caps, and never exceeds them. */
+  private boolean raisesCaps(Shape of) {
+    return of.isCapped() && !hasEnded && source.major() >= 6 && target.major() >= 6;
   }
 
   /** The options of TapDB's own that do not carry over. */

@@ -31,6 +31,10 @@ final class Caps {
     return max <= 0 || max > MORE_DOCUMENTS ? raised : with(raised, "max", max + MORE_DOCUMENTS);
   }
 
+  static boolean areRaised(Doc options) {
+    return number(options, "size") >= MORE_BYTES || number(options, "max") > MORE_DOCUMENTS;
+  }
+
   /**
    * The origin's definition with the size that the target has, if the two differ only because one
    * server rounds it up. So a collection has the size after the way back that it had before the

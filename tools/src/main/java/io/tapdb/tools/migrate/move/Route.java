@@ -34,12 +34,16 @@ public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer
 
   /** What the target is to have for a definition of the origin. */
   public Shape adapted(Shape shape, boolean hasEnded) {
-    return new Adaptation(origin.server(), target.server(), hasEnded).of(shape);
+    return adaptation(hasEnded).of(shape);
   }
 
   /** How a definition at the target differs from that. */
   public Gap gap(Shape present, Shape shape, boolean hasEnded) {
-    return new Adaptation(origin.server(), target.server(), hasEnded).gap(present, shape);
+    return adaptation(hasEnded).gap(present, shape);
+  }
+
+  public Adaptation adaptation(boolean hasEnded) {
+    return new Adaptation(origin.server(), target.server(), hasEnded);
   }
 
   /** Reads the users and roles. */

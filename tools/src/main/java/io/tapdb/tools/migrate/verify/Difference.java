@@ -59,7 +59,9 @@ public record Difference(String namespace, String kind, String text) {
     for (Shape shape : route.atOrigin().all()) {
       Shape has = present.remove(shape.name());
       List<String> texts =
-          has == null ? List.of("it is missing") : route.gap(has, shape, hasEnded).differences();
+          has == null
+              ? List.of("it is missing")
+              : route.adaptation(hasEnded).differences(has, shape);
       texts.forEach(text -> found.add(new Difference(shape.name().toString(), "definition", text)));
     }
     Set<String> foreign = present.isEmpty() ? Set.of() : ofOtherOrigins(route);
