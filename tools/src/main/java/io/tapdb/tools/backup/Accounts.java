@@ -6,7 +6,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Value;
 import io.tapdb.replica.auth.account.Role;
 import io.tapdb.replica.auth.account.User;
 import io.tapdb.replica.identity.StagedUsers;
@@ -40,9 +39,7 @@ final class Accounts {
   }
 
   private static String counted(int users, int roles) {
-    return Copies.count(Value.of(users), "user", "users")
-        + " and "
-        + Copies.count(Value.of(roles), "role", "roles");
+    return Sizes.count(users, "user") + " and " + Sizes.count(roles, "role");
   }
 
   /** Says that there are some, if the source shows them. */

@@ -5,7 +5,6 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.link.feed.CopiedReader;
 import io.tapdb.tools.definitions.Endpoint;
@@ -75,11 +74,5 @@ final class Copies {
       target.write(to.database(), new DocWriter().put("drop", to.collection()).build());
     }
     target.write(to.database(), view.copyAs(to).create());
-  }
-
-  /** A number with its noun. */
-  static String count(Value number, String one, String many) {
-    long count = Numbers.toLong(number);
-    return count + " " + (count == 1 ? one : many);
   }
 }

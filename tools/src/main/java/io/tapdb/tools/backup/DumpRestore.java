@@ -7,7 +7,6 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.replica.link.clone.CloneRequest.Mode;
 import io.tapdb.tools.definitions.Endpoint;
@@ -44,7 +43,7 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
     long count = survey.definitions().stream().map(Shape::name).distinct().count();
     terminal.say(
         "Found no damage, and TapDB takes the definitions of "
-            + Copies.count(Value.of(count), "collection or view", "collections and views"));
+            + Sizes.count(count, "collection or view", "collections and views"));
   }
 
   /**
@@ -224,7 +223,7 @@ record DumpRestore(Dump dump, ToolNode stage, Terminal terminal, Wishes wishes) 
             + (dump.hasOplog() ? " and the oplog" : "")
             + (restored.indexes() == 0
                 ? ""
-                : ", and built " + Copies.count(Value.of(restored.indexes()), "index", "indexes"))
+                : ", and built " + Sizes.count(restored.indexes(), "index", "indexes"))
             + (LinkOptions.areIn(dumped.options())
                 ? "; its mirror or sources are not restored"
                 : ""));

@@ -75,7 +75,7 @@ record PartialBackup(PartOptions parts, Path dir, Terminal terminal) {
     Doc result = copies.collection(name, name);
     terminal.say(
         "Copied "
-            + Copies.count(result.get("documents"), "document", "documents")
+            + Sizes.count(Numbers.toLong(result.get("documents")), "document")
             + ", "
             + Sizes.bytes(Numbers.toLong(result.get("bytes")))
             + ", of \""

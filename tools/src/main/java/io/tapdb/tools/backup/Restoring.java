@@ -83,8 +83,7 @@ final class Restoring {
   }
 
   private static String pastAge(long documents) {
-    return Sizes.count(documents, "document")
-        + (documents == 1 ? " is past its age" : " are past their age");
+    return Sizes.count(documents, "document is past its age", "documents are past their age");
   }
 
   private void expiry(RestoredData data, Choices choices) throws IOException {

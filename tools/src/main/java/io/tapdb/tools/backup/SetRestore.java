@@ -59,9 +59,9 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
         "Restored collection \""
             + to
             + "\" with "
-            + Copies.count(result.get("documents"), "document", "documents")
+            + Sizes.count(Numbers.toLong(result.get("documents")), "document")
             + " and "
-            + Copies.count(result.get("indexes"), "index", "indexes")
+            + Sizes.count(Numbers.toLong(result.get("indexes")), "index", "indexes")
             + " in "
             + Sizes.seconds(System.nanoTime() - began));
     if (LinkOptions.areIn(from.options())) {
@@ -85,10 +85,10 @@ record SetRestore(Endpoint source, Endpoint target, Terminal terminal, Wishes wi
   }
 
   private void reportExpired(Namespace from, Namespace restored) {
-    Value expired = countExpired(from, restored);
-    if (Numbers.toLong(expired) > 0) {
+    long expired = Numbers.toLong(countExpired(from, restored));
+    if (expired > 0) {
       terminal.say(
-          Copies.count(expired, "document is past its", "documents are past their")
+          Sizes.count(expired, "document is past its", "documents are past their")
               + " age"
               + fate(restored));
     }

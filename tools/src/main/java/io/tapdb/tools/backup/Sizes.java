@@ -28,7 +28,12 @@ public final class Sizes {
 
   /** Such as {@code 1 chunk} or {@code 4 chunks}. */
   public static String count(long number, String thing) {
-    return number + " " + thing + (number == 1 ? "" : "s");
+    return count(number, thing, thing + "s");
+  }
+
+  /** The same for words with another plural. */
+  static String count(long number, String one, String many) {
+    return number + " " + (number == 1 ? one : many);
   }
 
   /** How the tools refer to the source of a backup. */

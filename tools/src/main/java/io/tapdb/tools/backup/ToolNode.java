@@ -145,11 +145,6 @@ public final class ToolNode implements Rehearsal.Stage {
     return process.node();
   }
 
-  /** The name under which {@link #peers} reaches it. */
-  public HostPort host() {
-    return HOST;
-  }
-
   /** This node as the source of a backup. */
   public SourceAddress address() {
     return new SourceAddress(List.of(HOST), "", SourceAddress.Preference.DIRECT, TIMEOUT_MILLIS);

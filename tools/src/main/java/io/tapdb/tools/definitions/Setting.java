@@ -14,16 +14,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Function;
 
 /** The definitions that belong to the set as a whole; each is one file. */
 enum Setting {
-  SET(Setting::readSet, (wanted, now, drops) -> SettingChanges.ofSet(wanted, now)),
-  PARAMETERS(
-      Setting::readParameters, (wanted, now, drops) -> SettingChanges.ofParameters(wanted, now)),
-  REPLICATION(
-      Setting::readReplication, (wanted, now, drops) -> SettingChanges.ofReplication(wanted, now)),
-  JOBS(Setting::readJobs, SettingChanges::ofJobs);
+  SET,
+  PARAMETERS,
+  REPLICATION,
+  JOBS;
 
   /**
    * How a node says that it is in no set, takes no part in cluster replication, or is too old to.
@@ -35,32 +32,27 @@ enum Setting {
           ErrorCode.ILLEGAL_OPERATION,
           ErrorCode.COMMAND_NOT_FOUND);
 
-  private interface Comparison {
-    List<Change> changes(Doc wanted, Doc present, boolean drops);
-  }
-
-  @SuppressWarnings("ImmutableEnumChecker") // functions without state
-  private final Function<Endpoint, Doc> reader;
-
-  @SuppressWarnings("ImmutableEnumChecker")
-  private final Comparison comparison;
-
-  Setting(Function<Endpoint, Doc> reader, Comparison comparison) {
-    this.reader = reader;
-    this.comparison = comparison;
-  }
-
   String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /** The content of its file for a set as it is now. */
   Doc read(Endpoint set) {
-    return reader.apply(set);
+    return switch (this) {
+      case SET -> readSet(set);
+      case PARAMETERS -> readParameters(set);
+      case REPLICATION -> readReplication(set);
+      case JOBS -> readJobs(set);
+    };
   }
 
   List<Change> changes(Doc wanted, Doc present, boolean drops) {
-    return comparison.changes(wanted, present, drops);
+    return switch (this) {
+      case SET -> SettingChanges.ofSet(wanted, present);
+      case PARAMETERS -> SettingChanges.ofParameters(wanted, present);
+      case REPLICATION -> SettingChanges.ofReplication(wanted, present);
+      case JOBS -> SettingChanges.ofJobs(wanted, present, drops);
+    };
   }
 
   private static Doc ifThere(Endpoint set, DocWriter command) {

@@ -245,7 +245,7 @@ final class Alignment {
     List<Range> rest = shape.isView() ? List.of() : null;
     lease.save(List.of(new Copy(shape.key(), name.toString(), rest, listedAt, 0, 0, 0)));
     if (!isPermanent(name)) {
-      route.target().write(name.database(), route.adapted(shape, false).create());
+      route.target().write(name.database(), route.adaptation(false).of(shape).create());
     }
     Shape present = listed(name);
     Gap gap = route.gap(present, shape, false);

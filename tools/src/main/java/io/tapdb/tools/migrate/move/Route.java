@@ -32,12 +32,7 @@ public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer
     return new Pair(origin, target, shape, position);
   }
 
-  /** What the target is to have for a definition of the origin. */
-  public Shape adapted(Shape shape, boolean hasEnded) {
-    return adaptation(hasEnded).of(shape);
-  }
-
-  /** How a definition at the target differs from that. */
+  /** How a definition at the target differs from the one that it is to have. */
   public Gap gap(Shape present, Shape shape, boolean hasEnded) {
     return adaptation(hasEnded).gap(present, shape);
   }
