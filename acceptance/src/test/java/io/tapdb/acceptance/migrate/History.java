@@ -109,6 +109,14 @@ final class History {
                 .toList());
   }
 
+  /**
+   * Leaves out from now on the collections that have replaced time series. The block may have
+   * stopped that, and TapDB would then take definitions for them that MongoDB refuses.
+   */
+  void switchOver() {
+    specimens.removeIf(each -> formerSeries.contains(each.name()));
+  }
+
   /** The next steps. */
   List<Step> next(int count) {
     return Stream.generate(this::step).limit(count).toList();
@@ -140,7 +148,7 @@ final class History {
       case 3, 4 -> Step.of(specimen.modify());
       // the way back refuses the rename of a time series, which only TapDB can make
       case 5 ->
-          specimen.isSeries() || formerSeries.contains(specimen.name())
+          specimen.isSeries()
               ? Step.of(specimen.write())
               : Step.of(rename(name, name + "x"), specimen.write(), rename(name + "x", name));
       case 6 -> Step.of(view(values.among("create", "collMod")));
@@ -156,9 +164,9 @@ final class History {
   /** Adds a collection, or drops one and gives its name to one of any kind. */
   private Step replace(Specimen dropped) {
     Kind kind = anyKind();
-    // other steps rely on these kinds, also if the origin refuses this one
-    boolean isAdded = specimens.indexOf(dropped) < 2 || dropped.kind() == Kind.COLLATED_SERIES;
-    if (dropped.isSeries()) {
+    // other steps rely on the kinds of the first two
+    boolean isAdded = specimens.indexOf(dropped) < 2;
+    if (!isAdded && dropped.isSeries()) {
       formerSeries.add(dropped.name());
     }
     Specimen made =

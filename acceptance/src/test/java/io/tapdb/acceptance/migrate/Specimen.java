@@ -108,7 +108,7 @@ record Specimen(String database, String name, Kind kind, Values values) {
                 "key: {n: -1}, partialFilterExpression: {g: {$gt: 4}}");
     if (kind == Kind.COLLATED_SERIES && index.contains("partial")) {
       // only TapDB has such an index
-      index = "key: {v: 1}";
+      index = "key: {g: -1}";
     }
     return command("createIndexes", "indexes: [{name: 'i" + values.below(4) + "', " + index + "}]");
   }

@@ -79,6 +79,7 @@ final class Trial implements AutoCloseable {
     }
     // without access control, the old cluster begins to follow at the first write
     Move.awaitEvent(reverse, "finished");
+    history.switchOver();
     back.origin.run("{insert: 'switched', documents: [{_id: 1}]}");
     follow(back, reverse);
     if (!isSabotageNoticed(back)) {
