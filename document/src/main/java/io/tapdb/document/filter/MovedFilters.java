@@ -31,13 +31,23 @@ public final class MovedFilters {
     return filter instanceof And ? filter.children() : List.of(filter);
   }
 
-  /** The operands of {@code $expr: {$and: […]}} that cannot fail; none for any other filter. */
+  /**
+   * The conditions that cannot fail among those that a filter joins: the operands of {@code $expr:
+   * {$and: […]}}, or the negation of each branch of a {@code $nor}. Other filters have none.
+   */
   public static List<Filter> operands(Filter filter, WorkMeter meter) {
     List<Filter> parts = new ArrayList<>();
     if (filter instanceof ExpressionFilter whole
         && isAnd(whole.text())
         && isRewritten(whole, meter)) {
       split(whole.text(), whole, parts);
+    } else if (filter instanceof Nor nor && nor.children().size() <= ManyEqualities.FEW) {
+      // a longer one tests its equalities all at once
+      for (Filter branch : nor.children()) {
+        if (nor.children().size() > 1 && neverFails(branch)) {
+          parts.add(new Nor(List.of(branch), nor.meter));
+        }
+      }
     }
     return parts;
   }

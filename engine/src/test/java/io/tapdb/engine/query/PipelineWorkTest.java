@@ -81,6 +81,7 @@ class PipelineWorkTest {
         {$redact: "$$DESCEND"}, {$match: {a: 4, u: {$ne: null}}} | 2 | 3 | 2
         {$redact: "$$DESCEND"}, {$match: {$or: [{a: 4, q: null}, {"s.x": 5}]}} | 4 | 6 | 4
         {$set: {k: "$a"}}, {$match: {$expr: {$eq: ["$k", 4]}}} | 2 | 3 | 2
+        {$unwind: "$t"}, {$match: {$nor: [{a: {$ne: 4}}, {t: 1}]}} | 2 | 3 | 2
         {$set: {k: "$$ROOT.a"}}, {$match: {k: 4}} | 2 | 3 | 2
         {$set: {k: "$s.x"}}, {$match: {k: 4}} | 2 | 3 | 2
         {$project: {k: {z: "$a"}}}, {$match: {"k.z": 4}} | 2 | 3 | 2
