@@ -51,7 +51,7 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
         int[] own = scan instanceof IndexScan ? fieldsOf(pattern, scan.index()) : null;
         if (own != null) {
           order.fields.put(scan.index(), own);
-        } else if (!readsDocuments(scan)) {
+        } else if (!(scan instanceof Fetch || scan instanceof IdLookup)) {
           return null;
         }
         byValues |= own == null || !scan.index().collation().equals(collation);
@@ -73,11 +73,6 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
                   way instanceof Union
                       ? way.inputs().stream().flatMap(Order::branches)
                       : Stream.of(way));
-    }
-
-    /** Whether the rows of a step come with their documents, and so need no key to be sorted. */
-    public static boolean readsDocuments(PlanNode step) {
-      return step instanceof Fetch || step instanceof IdLookup;
     }
 
     private static int[] fieldsOf(SortPattern pattern, IndexEntry index) {

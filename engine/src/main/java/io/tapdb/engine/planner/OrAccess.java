@@ -14,6 +14,7 @@ import io.tapdb.engine.plan.SortMerge;
 import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Plans an {@code $or} with an index for each branch. The conditions next to it are pushed into
@@ -94,9 +95,9 @@ final class OrAccess {
       addMerge(name + " merged", branches(or, pushed, sort), beside);
     }
     List<List<Access>> branches = branches(or, pushed, null);
-    addUnion(name, branches, beside);
+    addUnion(name, branches, OrAccess::withoutNeedlessFetch, beside);
     if (sort != null && paths.scope().spec().window().likely().limit() > 0 && beside.isEmpty()) {
-      addUnion(name + " of keys", withSortKeys(branches), beside);
+      addUnion(name + " of keys", withSortKeys(branches), this::sortable, beside);
     }
     if (required && found.isEmpty()) {
       throw new TapdbException(
@@ -159,7 +160,8 @@ final class OrAccess {
     }
     if (!branches.isEmpty() && scans <= MAX_MERGED) {
       QuerySpec spec = paths.scope().spec();
-      List<PlanNode> inputs = branches.stream().map(ways -> best(ways, true)).toList();
+      List<PlanNode> inputs =
+          branches.stream().map(ways -> best(ways, Access::rows, true)).toList();
       PlanNode merge = SortMerge.ofDocuments(inputs, spec.sort(), spec.filter());
       found.add(new Access(name, tested(merge, beside), true, areNarrow(branches)));
     }
@@ -172,61 +174,70 @@ final class OrAccess {
   }
 
   /** Where the keys of a branch suffice, duplicates are dropped before documents are read. */
-  private void addUnion(String name, List<List<Access>> branches, List<Filter> beside) {
+  private void addUnion(
+      String name,
+      List<List<Access>> branches,
+      Function<Access, PlanNode> step,
+      List<Filter> beside) {
     if (branches.isEmpty()) {
       return;
     }
     QuerySpec spec = paths.scope().spec();
     List<PlanNode> inputs = new ArrayList<>();
-    branches.forEach(ways -> inputs.add(best(ways, false)));
+    branches.forEach(ways -> inputs.add(best(ways, step, false)));
     PlanNode union = new Union(SharedScans.of(inputs, paths.scope().meter()));
     boolean lacksDocuments =
         !spec.needsNoFields()
             && branches.stream()
                 .flatMap(List::stream)
-                .anyMatch(way -> withoutNeedlessFetch(way) != way.rows());
+                .anyMatch(way -> step.apply(way) != way.rows());
     PlanNode rows =
         lacksDocuments && beside.isEmpty() ? new Fetch(union, null) : tested(union, beside);
     found.add(new Access(name, rows, spec.sort() == null, areNarrow(branches)));
   }
 
   /**
-   * Only the ways whose keys can be sorted, or in a branch without one, those that read documents
-   * anyway; empty if these are all ways, or a branch has none.
+   * For each branch the ways whose keys can be sorted, or all if it has none. Empty if no branch
+   * has one, or if the plain union has just these steps.
    */
   private List<List<Access>> withSortKeys(List<List<Access>> branches) {
-    QuerySpec spec = paths.scope().spec();
     List<List<Access>> fewer = new ArrayList<>();
     boolean differs = false;
     boolean sortsKeys = false;
     for (List<Access> ways : branches) {
-      List<Access> kept = new ArrayList<>(ways);
-      kept.removeIf(
-          way ->
-              SortKeys.Order.of(withoutNeedlessFetch(way), spec.sort(), spec.collation()) == null);
+      List<Access> kept = ways.stream().filter(this::hasSortKeys).toList();
       sortsKeys |= !kept.isEmpty();
-      if (kept.isEmpty()) {
-        kept.addAll(ways);
-        kept.removeIf(way -> !SortKeys.Order.readsDocuments(withoutNeedlessFetch(way)));
-      }
-      differs |= kept.size() < ways.size();
-      fewer.add(kept);
+      differs |=
+          kept.isEmpty()
+              ? ways.stream().anyMatch(way -> withoutNeedlessFetch(way) != way.rows())
+              : kept.size() < ways.size();
+      fewer.add(kept.isEmpty() ? ways : kept);
     }
-    return differs && sortsKeys && fewer.stream().noneMatch(List::isEmpty) ? fewer : List.of();
+    return differs && sortsKeys ? fewer : List.of();
+  }
+
+  private boolean hasSortKeys(Access way) {
+    QuerySpec spec = paths.scope().spec();
+    return SortKeys.Order.of(withoutNeedlessFetch(way), spec.sort(), spec.collation()) != null;
+  }
+
+  /** The keys of a way if they can be sorted, and otherwise its documents. */
+  private PlanNode sortable(Access way) {
+    return hasSortKeys(way) ? withoutNeedlessFetch(way) : way.rows();
   }
 
   private static PlanNode withoutNeedlessFetch(Access way) {
     return way.rows() instanceof Fetch fetch ? fetch.withoutNeedless() : way.rows();
   }
 
-  /** The step for a branch of a merge, which returns documents, or for one of a union. */
-  private PlanNode best(List<Access> ways, boolean merged) {
+  /** The step for one branch of a merge or of a union. */
+  private PlanNode best(List<Access> ways, Function<Access, PlanNode> step, boolean merged) {
     QuerySpec spec = paths.scope().spec();
     // the rows of a union are all sorted, however few are returned
     Window window = new Window(0, merged || spec.sort() == null ? spec.wanted() : 0);
     List<Candidate> rivals = new ArrayList<>();
     for (Access way : ways) {
-      PlanNode rows = merged ? way.rows() : withoutNeedlessFetch(way);
+      PlanNode rows = step.apply(way);
       rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window));
     }
     return rivals.size() == 1

@@ -340,6 +340,7 @@ class QueryWorkTest {
         {$or: [{zone: {$gt: 2}}, {_id: 798}]} | 3 | 201 | 3
         {$or: [{zone: {$gt: 2}}, {x: {$gt: 8}}]} | 3 | 280 | 3
         {$or: [{zone: {$gt: 2}}, {name: 'Name798', gone: null}]} | 3 | 201 | 3
+        {$or: [{zone: {$gt: 2}}, {name: {$gt: 'Name97'}}]} | 3 | 202 | 5
         {$or: [{zone: {$gt: 2}}, {at: {$gt: 9}, $or: [{zone: {$lt: 1}}, {x: {$gt: 8}}]}]} | 3 | 490 | 3
         """,
         top(3, "{at: -1}"));
