@@ -75,6 +75,8 @@ public record Adaptation(Server source, Server target, boolean hasEnded) {
       // old and new views together could read each other in a cycle
       case "viewOn", "pipeline" -> true;
       case "size", "max" -> target.major() < 6;
+      // MongoDB goes on listing a partial index of a time series as it was created
+      case "hidden" -> of.isSeries() && !target.isTapdb();
       // not every server gives an index an expiry that it did not have
       case EXPIRY -> option.isOfIndex() && (option.present().isMissing() || !changesAges(of));
       default -> false;

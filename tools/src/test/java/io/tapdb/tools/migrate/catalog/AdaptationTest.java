@@ -50,6 +50,7 @@ class AdaptationTest {
       {validator: {a: 1}} | {} | false | [collMod]
       {index: {unique: true}} | {index: {v: 1, unique: 1, sparse: false, background: true}} | false | []
       {index: {}} | {index: {hidden: true}} | false | [collMod]
+      {timeseries: {}, index: {}} | {timeseries: {}, index: {hidden: true}} | false | [dropIndexes, build]
       {index: {}} | {index: {unique: true}} | false | [dropIndexes, build]
       {index: {'2dsphereIndexVersion': 3}} | {index: {'2dsphereIndexVersion': 4}} | false | []
       {index: {}} | {} | false | [dropIndexes]
