@@ -106,8 +106,9 @@ record Specimen(String database, String name, Kind kind, Values values) {
                 "key: {place: '2dsphere'}",
                 "key: {v: 1}, collation: {locale: 'sv'}, hidden: true",
                 "key: {n: -1}, partialFilterExpression: {g: {$gt: 4}}");
-    if (kind == Kind.COLLATED_SERIES && index.contains("partial")) {
-      // only TapDB has such an index
+    if ((kind == Kind.COLLATED_SERIES && index.contains("partial"))
+        || (kind == Kind.SERIES_WITHOUT_META && index.startsWith("key: {m"))) {
+      // only TapDB has such an index, or takes an array in an indexed measurement
       index = "key: {g: -1}";
     }
     return command("createIndexes", "indexes: [{name: 'i" + values.below(4) + "', " + index + "}]");
