@@ -89,9 +89,13 @@ final class Rights {
     return missing.isEmpty() || !hasLogin()
         ? Optional.empty()
         : Optional.of(
-            "the login at %s lacks %s on %s; docs/start/migrating.md lists the roles that it needs"
-                .formatted(
-                    side, String.join(", ", missing), name.isEmpty() ? "all databases" : name));
+            "the login at "
+                + side
+                + " lacks "
+                + String.join(", ", missing)
+                + " on "
+                + (name.isEmpty() ? "all databases" : name)
+                + "; docs/start/migrating.md lists the roles that it needs");
   }
 
   private static boolean covers(Doc resource, String name) {
