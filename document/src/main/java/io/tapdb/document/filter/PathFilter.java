@@ -4,6 +4,7 @@ package io.tapdb.document.filter;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
@@ -46,9 +47,29 @@ public final class PathFilter implements Filter {
 
   /** Whether it has the same test, negated or not. */
   boolean testsLike(PathFilter other) {
+    Value sole = soleValue();
+    if (sole != null) {
+      Value ofOther = other.soleValue();
+      return ofOther != null && sole.sameBytes(ofOther);
+    }
     return operator().equals(other.operator())
         && argument().sameBytes(other.argument())
         && test.siblingOperators().toString().equals(other.test.siblingOperators().toString());
+  }
+
+  /** The value of an equality, or of a list that only repeats one; null for any other test. */
+  private Value soleValue() {
+    if (!(test instanceof InList list) || !list.patterns().isEmpty()) {
+      return test instanceof Equality ? argument() : null;
+    }
+    Value first = null;
+    for (FieldCursor each = argument().doc().fields(); each.next(); ) {
+      if (first != null && !first.sameBytes(each.value())) {
+        return null;
+      }
+      first = each.value();
+    }
+    return first;
   }
 
   /** An {@code $elemMatch} with that filter at the same path. */

@@ -219,6 +219,16 @@ class QueryWorkTest {
   }
 
   @Test
+  void aListOfOneValueIsKnownAsItsEquality() {
+    examines(
+        """
+        {$and: [{x: 1}, {x: {$nin: [1, 1]}}]} | 0 | 0 | 0
+        {$and: [{x: 1}, {x: {$nin: [2, 2]}}]} | 80 | 0 | 800
+        {$and: [{x: {$ne: 1}}, {x: {$in: [1, 2]}}]} | 80 | 0 | 800
+        """);
+  }
+
+  @Test
   void idsThatAnotherConditionRulesOutAreNotLookedUp() {
     examines(
         """
