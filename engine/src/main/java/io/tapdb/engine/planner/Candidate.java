@@ -98,6 +98,11 @@ public record Candidate(
     return ordered() && window.likely().limit() > 0;
   }
 
+  /** Whether it ends early only if a later stage stops reading as expected, which it may not. */
+  boolean hopesToEndEarly() {
+    return endsEarly() && window.limit() == 0;
+  }
+
   /** Whether it reads the whole collection. */
   public boolean isScan() {
     return name.equals(Planner.NATURAL);

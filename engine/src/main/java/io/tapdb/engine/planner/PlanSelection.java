@@ -66,7 +66,7 @@ public final class PlanSelection {
     if (known == null) {
       PlanTrial.Outcome best = remembered(reader);
       Candidate winner = best.candidate();
-      if (best.progress() != PlanTrial.Progress.FINISHED) {
+      if (!best.isFinal()) {
         return watched(winner, Math.max(NEGLIGIBLE, best.examined() - best.results()), false);
       }
       return winner.ordered() || trial.ordered() == null

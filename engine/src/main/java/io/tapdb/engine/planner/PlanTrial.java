@@ -46,7 +46,7 @@ final class PlanTrial {
    * @param results the rows that it found; 0 if it only counted
    * @param examined the keys that it read
    * @param cost the lower, the better
-   * @param stage what is left of it: closed, with its statistics
+   * @param stage what is left of it: closed, with its statistics; null if nothing was tried
    */
   record Outcome(
       Candidate candidate,
@@ -62,6 +62,11 @@ final class PlanTrial {
 
     boolean isDecided() {
       return progress != Progress.NONE;
+    }
+
+    /** Whether the query cannot take more than this trial has. */
+    boolean isFinal() {
+      return progress == Progress.FINISHED && !candidate.hopesToEndEarly();
     }
 
     /** Earlier candidates are likely to be better, so a later one has to be ahead. */
@@ -160,14 +165,21 @@ final class PlanTrial {
 
   /** Looks for a plan that does the whole query with about as much as one has spent on a part. */
   Outcome challenge(Reader reader, Candidate running, long spent, long returnedRows) {
-    if (spent < LAST_BUDGET) {
+    boolean isReadOn =
+        running.hopesToEndEarly() && returnedRows >= running.window().likely().wanted();
+    if (spent < LAST_BUDGET && !isReadOn) {
       return new PlanTrial(candidates, false, returnedRows)
           .round(reader, GROWTH * spent, Progress.FINISHED, running)
           .getFirst();
     }
     // a long query is not run twice: only a rival that needs less than was spent is worth a change
-    List<Candidate> rivals = candidates.stream().filter(each -> each != running).toList();
-    return new PlanTrial(rivals, false).round(reader, spent, Progress.FINISHED, null).getFirst();
+    List<Candidate> rivals =
+        candidates.stream()
+            .filter(each -> each != running && !(isReadOn && each.endsEarly()))
+            .toList();
+    return rivals.isEmpty()
+        ? new Outcome(running, Progress.NONE, 0, spent, 0, null)
+        : new PlanTrial(rivals, false).round(reader, spent, Progress.FINISHED, null).getFirst();
   }
 
   /** The outcomes with the plan first that would end the query, if it ran and were watched. */

@@ -124,7 +124,7 @@ final class WatchedPlan implements PlanNode {
       Candidate winner = fits ? best.candidate() : current;
       selection.retried(winner, best.examined(), winner == current);
       untried = false;
-      watching = best.progress() != PlanTrial.Progress.FINISHED;
+      watching = !best.isFinal();
       tolerated = Math.max(tolerated, PlanTrial.GROWTH * waste);
       reader.after(tolerated - waste, this::look);
       if (winner != current) {

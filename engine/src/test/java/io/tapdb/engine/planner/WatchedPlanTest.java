@@ -91,6 +91,17 @@ class WatchedPlanTest {
   }
 
   @Test
+  void anIndexForTheOrderGivesWayWhenALaterLimitIsNotReached() {
+    engine.createIndex("{key: {x: 1}}");
+    String stages =
+        "[{$match: {x: {$lt: 4}}}, {$project: {a: 1, b: 1}},"
+            + " {$match: {$expr: {$eq: [{$ifNull: ['$x', '$b']}, 2981]}}}, {$sort: {a: 1}}, {$limit: 2}]";
+    ExaminedWork work = new ExaminedWork();
+    assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(1);
+    assertThat(work.keys + work.documents).isLessThan(2000);
+  }
+
+  @Test
   void ofTwoIndexesThatBeginAlikeTheOneWithOneKeyForEachDocumentIsTaken() {
     engine.dropIndex("shop_1");
     engine.createIndex("{key: {shop: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1, x: 1}}");
