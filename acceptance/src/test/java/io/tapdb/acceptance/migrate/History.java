@@ -25,7 +25,7 @@ final class History {
 
   private final Values values;
   private final List<Specimen> specimens = new ArrayList<>();
-  private final Set<String> formerSeries = new HashSet<>();
+  private final Set<String> doubtful = new HashSet<>();
 
   /** Commands that run one after the other, or as one transaction. */
   record Step(List<String> commands, boolean isTransaction) {
@@ -110,11 +110,12 @@ final class History {
   }
 
   /**
-   * Leaves out from now on the collections that have replaced time series. The block may have
-   * stopped that, and TapDB would then take definitions for them that MongoDB refuses.
+   * Leaves out from now on the collections that may be of another kind than they are taken for,
+   * since the block may have stopped the step that made or renamed them. TapDB would take
+   * definitions for them that MongoDB does not have.
    */
   void switchOver() {
-    specimens.removeIf(each -> formerSeries.contains(each.name()));
+    specimens.removeIf(each -> doubtful.contains(each.name()));
   }
 
   /** The next steps. */
@@ -141,16 +142,12 @@ final class History {
   }
 
   private Step redefine(Specimen specimen) {
-    String name = specimen.namespace();
     return switch (values.below(9)) {
       case 0, 1 -> Step.of(specimen.createIndex());
       case 2 -> Step.of(specimen.command("dropIndexes", "index: 'i" + values.below(4) + "'"));
       case 3, 4 -> Step.of(specimen.modify());
       // the way back refuses the rename of a time series, which only TapDB can make
-      case 5 ->
-          specimen.isSeries()
-              ? Step.of(specimen.write())
-              : Step.of(rename(name, name + "x"), specimen.write(), rename(name + "x", name));
+      case 5 -> specimen.isSeries() ? Step.of(specimen.write()) : renameAndBack(specimen);
       case 6 -> Step.of(view(values.among("create", "collMod")));
       case 7 ->
           Step.of(
@@ -161,18 +158,26 @@ final class History {
     };
   }
 
+  private Step renameAndBack(Specimen specimen) {
+    if (specimen.kind() == Kind.CLUSTERED) {
+      doubtful.add(specimen.name());
+    }
+    String name = specimen.namespace();
+    return Step.of(rename(name, name + "x"), specimen.write(), rename(name + "x", name));
+  }
+
   /** Adds a collection, or drops one and gives its name to one of any kind. */
   private Step replace(Specimen dropped) {
     Kind kind = anyKind();
     // other steps rely on the kinds of the first two
     boolean isAdded = specimens.indexOf(dropped) < 2;
-    if (!isAdded && dropped.isSeries()) {
-      formerSeries.add(dropped.name());
-    }
     Specimen made =
         isAdded ? specimen(kind) : new Specimen(dropped.database(), dropped.name(), kind, values);
     if (!isAdded) {
       specimens.remove(dropped);
+    }
+    if ((!isAdded && dropped.isSeries()) || made.isSeries() || kind == Kind.CLUSTERED) {
+      doubtful.add(made.name());
     }
     specimens.add(made);
     List<String> commands = new ArrayList<>(List.of(made.command("drop", "")));

@@ -233,6 +233,7 @@ final class Cutover {
         "finished",
         "Finished" + names + pause + ". Switch the applications to " + uri,
         doc("blocked", isBlocked, "pauseMillis", pauseMillis, "uri", uri));
+    route.warnOfOwnOptions();
     // a block that is lifted by hand leaves the way back running, and expiry off
     boolean isReversed = persist(() -> ledger.has(Ledger.Mark.REVERSE));
     report.say(

@@ -217,6 +217,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         lasting.retainAll(persist(others));
       }
       report.ownDatabases(persist(own));
+      route.warnOfOwnOptions();
       return report.verdict(verification, lasting);
     }
   }

@@ -114,6 +114,21 @@ class MigrateCommandTest {
   }
 
   @Test
+  void optionsThatDoNotMoveAreNamedByTheVerdict() {
+    try (Side from = new Side("--from", uri(origin));
+        Side to = new Side("--to", uri(target))) {
+      from.write("linked", Json.parse("{create: 'a'}"));
+      from.write("linked", Json.parse("{create: 'b', mirror: 'a'}"));
+      var unused = begin(from, to, "linked");
+      for (String command : List.of("finish", "verify")) {
+        Tool ran = Tool.run(line(command + " --ns linked"));
+        assertThat(ran.code()).as(ran.err()).isZero();
+        assertThat(ran.err()).contains("linked.b: the target lacks its options mirror");
+      }
+    }
+  }
+
+  @Test
   void aTargetWithDataIsRefused() {
     origin.client().ok("{insert: 'taken', documents: [{}]}");
     target.client().ok("{insert: 'taken', documents: [{}]}");

@@ -11,6 +11,8 @@ import io.tapdb.tools.migrate.data.Pair;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.side.Side;
+import io.tapdb.tools.migrate.side.Waits;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -39,6 +41,16 @@ public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer
 
   public Adaptation adaptation(boolean hasEnded) {
     return new Adaptation(origin.server(), target.server(), hasEnded);
+  }
+
+  /** Names the options that do not carry over. No comparison sees them. */
+  public void warnOfOwnOptions() {
+    for (Shape each : Waits.persist(warnings, atOrigin()::all)) {
+      List<String> names = adaptation(true).leftOut(each);
+      if (!names.isEmpty()) {
+        warnings.accept(each.name() + ": the target lacks its options " + String.join(", ", names));
+      }
+    }
   }
 
   /** Reads the users and roles. */
