@@ -16,6 +16,7 @@ import java.util.List;
  *   <li>What is always true or always false, such as an empty {@code $in}, is folded away, and so
  *       is a list that has one arm left. A repeated condition stands once, and {@code A or (A and
  *       B)} is {@code A}, as is {@code A and (A or B)}.
+ *   <li>{@code (A or B) and (A or C)} is {@code A or (B and C)}.
  *   <li>An {@code $or} inside {@code $elemMatch} also stands outside it.
  * </ul>
  *
@@ -124,6 +125,9 @@ public final class NormalForm {
     boolean decided = kept.contains(decisive);
     if (kept.size() > 1 && whole.children().size() <= MAX_COMPARED) {
       List<Filter> fewer = all && !decided ? withoutRefutedBranches(whole.children(), meter) : null;
+      if (fewer == null && all && !decided) {
+        fewer = withSharedBranchesOnce(whole.children(), meter);
+      }
       if (fewer != null) {
         return combined(fewer, true, meter);
       }
@@ -153,6 +157,48 @@ public final class NormalForm {
       }
     }
     return null;
+  }
+
+  /** The conjuncts with one {@code $or} in place of two that share a branch; null if none do. */
+  private static List<Filter> withSharedBranchesOnce(List<Filter> parts, WorkMeter meter) {
+    List<Filter> ors = parts.stream().filter(NormalForm::isShortAndSafeOr).toList();
+    for (int i = 0; i < ors.size(); i++) {
+      for (Filter later : ors.subList(i + 1, ors.size())) {
+        Filter both = sharingBranches(ors.get(i), later, meter);
+        if (both != null) {
+          List<Filter> fewer = new ArrayList<>(parts);
+          fewer.set(fewer.indexOf(ors.get(i)), both);
+          fewer.remove(fewer.lastIndexOf(later));
+          return fewer;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static boolean isShortAndSafeOr(Filter part) {
+    return part instanceof Or
+        && part.children().size() <= MAX_COMPARED
+        && Filters.cannotFail(part)
+        && SearchFilters.of(part).isEmpty();
+  }
+
+  private static Filter sharingBranches(Filter one, Filter other, WorkMeter meter) {
+    List<Filter> shared = new ArrayList<>();
+    List<Filter> own = new ArrayList<>();
+    List<Filter> others = new ArrayList<>(other.children());
+    for (Filter branch : one.children()) {
+      PathFilter same = branch instanceof PathFilter leaf ? like(leaf, others, meter) : null;
+      boolean isShared = same != null && same.isNegated() == ((PathFilter) branch).isNegated();
+      (isShared ? shared : own).add(branch);
+      others.removeIf(each -> isShared && each == same);
+    }
+    if (shared.isEmpty()) {
+      return null;
+    }
+    List<Filter> rest = List.of(combined(own, false, meter), combined(others, false, meter));
+    shared.add(combined(rest, true, meter));
+    return combined(shared, false, meter);
   }
 
   private static boolean isRefuted(Filter branch, List<Filter> beside, WorkMeter meter) {

@@ -70,6 +70,39 @@ class NormalFormTest {
         });
   }
 
+  /** Random filters seldom repeat a condition, which most rules need. */
+  @Test
+  void aFormulaOfFewConditionsKeepsItsTruthTable() {
+    Seeds.forEach(
+        1500,
+        random -> {
+          Doc filter = doc(formula(random, 3));
+          Filter written = Filters.parse(filter, context());
+          Filter normal = normal(filter);
+          for (int bits = 0; bits < 16; bits++) {
+            DocWriter fields = new DocWriter();
+            for (int i = 0; i < 4; i++) {
+              fields.put("f" + i, (bits >> i) & 1);
+            }
+            Doc document = fields.build();
+            assertThat(normal.matches(document))
+                .as("%s on %s", filter, document)
+                .isEqualTo(written.matches(document));
+          }
+        });
+  }
+
+  private static String formula(RandomGenerator random, int depth) {
+    if (depth == 0 || random.nextInt(5) == 0) {
+      List<String> tests = List.of("1", "1", "{$ne: 1}", "{$in: [1, 1]}", "{$nin: [1]}");
+      return "{f" + random.nextInt(4) + ": " + tests.get(random.nextInt(tests.size())) + "}";
+    }
+    String operator = List.of("$and", "$and", "$or", "$or", "$nor").get(random.nextInt(5));
+    List<String> parts =
+        IntStream.range(0, random.nextInt(2, 4)).mapToObj(i -> formula(random, depth - 1)).toList();
+    return "{" + operator + ": " + parts + "}";
+  }
+
   private static Doc expression(RandomQuery query, RandomGenerator random, int depth) {
     List<String> operators =
         List.of("$eq", "$ne", "$lt", "$lte", "$gt", "$gte", "$in", "$not", "$and", "$or");

@@ -219,6 +219,17 @@ class QueryWorkTest {
   }
 
   @Test
+  void aBranchThatTwoListsShareIsPlannedOnce() {
+    index("{at: 1}", "{zone: 1}");
+    examines(
+        """
+        {$and: [{$or: [{at: {$lt: 2}}, {zone: 1}]}, {$or: [{zone: 2}, {at: {$lt: 2}}]}]} | 2 | 2 | 2
+        {$and: [{$or: [{at: {$lt: 2}}, {zone: 1}]}, {$or: [{x: 3}, {at: {$lt: 2}}]}]} | 42 | 202 | 202
+        {$and: [{$or: [{at: 2}, {zone: 1}]}, {$or: [{at: {$ne: 2}}, {zone: 3}]}]} | 200 | 800 | 800
+        """);
+  }
+
+  @Test
   void aListOfOneValueIsKnownAsItsEquality() {
     examines(
         """
