@@ -41,6 +41,8 @@ final class Contents {
         MongoDatabase database = deployment.client().getDatabase(name);
         database
             .listCollections(BsonDocument.class)
+            // a block keeps MongoDB from cleaning up after the $out that it has stopped
+            .filter(Filters.ne("options.temp", true))
             .forEach(listed -> addCollection(database, listed));
       }
     }
