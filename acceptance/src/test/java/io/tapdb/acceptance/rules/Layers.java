@@ -27,7 +27,15 @@ final class Layers {
 
   /** Modules with pure logic: time, randomness and threads are passed in. */
   static final List<String> CORES =
-      List.of("document", "oplog", "engine", "election", "flowcontrol", "mirrorreads", "replica");
+      List.of(
+          "document",
+          "oplog",
+          "engine",
+          "election",
+          "flowcontrol",
+          "mirrorreads",
+          "replica",
+          "search");
 
   /** The modules that each module may import. */
   static final Map<String, Set<String>> DEPENDENCIES = dependencies();
@@ -47,6 +55,7 @@ final class Layers {
           "com.google.protobuf..", Set.of("proto", "server", "driver", "acceptance"),
           "io.netty..", Set.of("server", "embedded", "driver"),
           "org.rocksdb..", Set.of("engine"),
+          "org.apache.lucene.index..", Set.of("search"),
           "net.openhft..", Set.of("engine"),
           "software.amazon..", Set.of("storage"),
           "com.google.crypto..", Set.of("storage"),
@@ -74,7 +83,8 @@ final class Layers {
     Set<String> logic =
         Set.of("document", "oplog", "engine", "election", "flowcontrol", "mirrorreads");
     allowed.put("replica", logic);
-    allowed.put("server", with(logic, "replica", "proto"));
+    allowed.put("search", Set.of("document", "oplog", "engine"));
+    allowed.put("server", with(logic, "replica", "search", "proto"));
     allowed.put("embedded", with(logic, "replica", "server"));
     allowed.put("driver", Set.of("proto"));
     allowed.put("shell", Set.of("proto", "driver"));

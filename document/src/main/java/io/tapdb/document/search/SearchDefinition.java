@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.document.search;
+
+import java.util.List;
+
+/** The parsed definition of a search index. Immutable. */
+public interface SearchDefinition {
+  /**
+   * Whether the index holds anything of this top-level field. A write that changes only other
+   * fields leaves the index as it is.
+   */
+  boolean reads(String field);
+
+  /** The collections of the same database that hold its synonyms. */
+  default List<String> synonymSources() {
+    return List.of();
+  }
+}
