@@ -10,10 +10,12 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseCost;
+import io.tapdb.document.filter.SearchFilters;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class Pipeline {
     if (context.depth() == 0) {
       context.expressions().cost().add(ParseCost.of(array));
     }
+    PipelineContext inside = beginsWith(array, "$search") ? context.withSearchMeta() : context;
     List<Stage> stages = new ArrayList<>();
     FieldCursor element = array.doc().fields();
     for (int i = 0; element.next(); i++) {
@@ -46,11 +49,14 @@ public final class Pipeline {
             QueryErrorCode.PIPELINE_TOO_LONG,
             "Pipeline length must be no longer than " + MAX_STAGES + " stages.");
       }
-      stages.addAll(stage(element.value(), context));
+      stages.addAll(stage(element.value(), inside));
       checkSource(stages);
     }
     checkOutput(stages);
     SearchStages.checkFirst(stages);
+    if (!stages.isEmpty() && stages.getFirst() instanceof SourceStage) {
+      SearchFilters.checkNoScores(metadataRead(stages));
+    }
     return new Pipeline(
         PipelineOptimizer.arrange(stages, context.expressions().operation().meter()));
   }
@@ -147,8 +153,12 @@ public final class Pipeline {
    * @return null unless that begins with {@code $documents}, and so reads no collection
    */
   static String noCollection(Value stages) {
-    Value first = stages != null && stages.isArray() ? stages.doc().get("0") : Value.MISSING;
-    return first.isDocument() && first.doc().has("$documents") ? "$documents" : null;
+    return stages != null && beginsWith(stages, "$documents") ? "$documents" : null;
+  }
+
+  private static boolean beginsWith(Value stages, String name) {
+    Value first = stages.isArray() ? stages.doc().get("0") : Value.MISSING;
+    return first.isDocument() && first.doc().has(name);
   }
 
   /** The last stage if it writes the rows to a collection, otherwise null. */
@@ -198,12 +208,15 @@ public final class Pipeline {
   /** The same for the input of a later stage. */
   private Dependencies dependencies(int from) {
     Dependencies needed = new Dependencies();
-    for (int i = from; i < stages.size(); i++) {
-      if (stages.get(i).addDependencies(needed)) {
-        addMetadata(stages.subList(i + 1, stages.size()), needed);
+    int at = from;
+    while (at < stages.size() && stages.get(at).givenMetadata().isEmpty()) {
+      if (stages.get(at++).addDependencies(needed)) {
+        // metadata outlasts the stages that replace all fields
+        metadataRead(stages.subList(at, stages.size())).forEach(needed::add);
         return needed;
       }
     }
+    metadataRead(stages.subList(at, stages.size())).forEach(needed::add);
     needed.addWhole();
     return needed;
   }
@@ -230,11 +243,19 @@ public final class Pipeline {
     return all;
   }
 
-  /** Metadata outlasts the stages that replace all fields. */
-  private static void addMetadata(List<Stage> later, Dependencies needed) {
+  /** The metadata that the stages after the first read, and that none of those gives. */
+  public Set<Metadata> metadataReadAfterFirst() {
+    return metadataRead(stages.subList(1, stages.size()));
+  }
+
+  /** The metadata that stages read of their input. */
+  private static Set<Metadata> metadataRead(List<Stage> stages) {
     Dependencies read = new Dependencies();
-    later.forEach(stage -> stage.addDependencies(read));
-    read.metadata().forEach(needed::add);
+    for (Stage stage : stages.reversed()) {
+      read.removeGiven(stage.givenMetadata());
+      stage.addDependencies(read);
+    }
+    return read.metadata();
   }
 
   /** Splits the pipeline into a find and the remaining stages. */

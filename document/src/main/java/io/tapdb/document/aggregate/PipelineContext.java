@@ -42,6 +42,11 @@ public record PipelineContext(
         expressions, engineStages, depth + 1, isInFacet() ? misplaced : ofStage);
   }
 
+  /** The context of a pipeline that begins with {@code $search}. */
+  PipelineContext withSearchMeta() {
+    return with(expressions.withSearchMeta());
+  }
+
   PipelineContext with(ParseContext otherExpressions) {
     return new PipelineContext(otherExpressions, engineStages, depth, misplaced);
   }

@@ -93,7 +93,7 @@ final class RepeatedRows implements AutoCloseable {
       if (seen == null) {
         return row;
       }
-      bytes += row == null ? 0 : ROW_BYTES + row.length();
+      bytes += row == null ? 0 : ROW_BYTES + row.length() + Metadata.bytesOn(row);
       // only reading shows which views are joined, at any depth
       if (randomReads != context.collections().randomReads()
           || bytes > context.memoryBytes()

@@ -5,11 +5,13 @@ import io.tapdb.document.Rows;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.sort.SortPattern;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A parsed stage of a pipeline. Immutable; all state is in the rows that {@link #apply} returns.
@@ -33,6 +35,11 @@ public interface Stage {
   /** The same without the fields that its own pipelines replace before they read them. */
   default boolean addNeededValues(Dependencies needed) {
     return addDependencies(needed);
+  }
+
+  /** The metadata that it gives to its rows. */
+  default Set<Metadata> givenMetadata() {
+    return Set.of();
   }
 
   /** The top-level fields that it sets or removes in every row, whatever they held. */

@@ -2,7 +2,9 @@
 package io.tapdb.document.bson;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What {@code $meta} can tell about a row besides its fields.
@@ -18,17 +20,36 @@ public enum Metadata {
   RECORD_ID("recordId"),
   INDEX_KEY("indexKey"),
   SORT_KEY("sortKey"),
-  RAND_VAL("randVal");
+  RAND_VAL("randVal"),
+  SEARCH_SCORE("searchScore"),
+  SEARCH_SCORE_DETAILS("searchScoreDetails"),
+  SEARCH_HIGHLIGHTS("searchHighlights"),
+  SEARCH_SEQUENCE_TOKEN("searchSequenceToken"),
+  SEARCH_ROOT_DOCUMENT_ID("searchRootDocumentId"),
+  VECTOR_SEARCH_SCORE("vectorSearchScore"),
+
+  /** Unless a stage has set it, the score of whichever search has found the row. */
+  SCORE("score", SEARCH_SCORE, VECTOR_SEARCH_SCORE, TEXT_SCORE),
+
+  /** Unless a stage has set them, the details of a search. */
+  SCORE_DETAILS("scoreDetails", SEARCH_SCORE_DETAILS);
 
   /** Where a document has the type of its first field, a packed row has this, which is no type. */
   private static final byte PACKED = 0x7E;
 
   private static final int PACKED_HEADER = Integer.BYTES + 1;
 
+  /** What an entry of the map and its value take besides the bytes of the value. */
+  private static final int ENTRY_BYTES = 96;
+
   private final String keyword;
 
-  Metadata(String keyword) {
+  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  private final List<Metadata> standsFor;
+
+  Metadata(String keyword, Metadata... standsFor) {
     this.keyword = keyword;
+    this.standsFor = List.of(standsFor);
   }
 
   /** The metadata that this argument of {@code $meta} asks for, or null. */
@@ -47,9 +68,31 @@ public enum Metadata {
 
   /** The value for a row, or a missing one. */
   public Value of(Doc row) {
-    return row instanceof AnnotatedDoc annotated
-        ? annotated.metadata().getOrDefault(this, Value.MISSING)
-        : Value.MISSING;
+    if (!(row instanceof AnnotatedDoc annotated)) {
+      return Value.MISSING;
+    }
+    Value value = annotated.metadata().get(this);
+    for (int i = 0; value == null && i < standsFor.size(); i++) {
+      value = annotated.metadata().get(standsFor.get(i));
+    }
+    return value == null ? Value.MISSING : value;
+  }
+
+  /** Whether rows that were given these kinds have this one. */
+  public boolean isGivenBy(Set<Metadata> given) {
+    return given.contains(this) || standsFor.stream().anyMatch(given::contains);
+  }
+
+  /** Whether a reader of these kinds sees this one, by its own name or as a score. */
+  public boolean isReadBy(Set<Metadata> read) {
+    return read.contains(this)
+        || (read.contains(SCORE) && SCORE.standsFor.contains(this))
+        || (read.contains(SCORE_DETAILS) && SCORE_DETAILS.standsFor.contains(this));
+  }
+
+  /** Whether a sort can order rows by it. */
+  public boolean isSortable() {
+    return this == GEO_NEAR_DISTANCE || this == RAND_VAL || isReadBy(Set.of(SCORE));
   }
 
   /** The same row with this value added to its metadata. */
@@ -99,6 +142,17 @@ public enum Metadata {
       all.put(named(field.name()), field.value().detached());
     }
     return new AnnotatedDoc(row, all);
+  }
+
+  /** The memory of the metadata of a row, for a stage that keeps rows. */
+  public static long bytesOn(Doc row) {
+    long bytes = 0;
+    if (row instanceof AnnotatedDoc annotated) {
+      for (Value value : annotated.metadata().values()) {
+        bytes += ENTRY_BYTES + value.length();
+      }
+    }
+    return bytes;
   }
 
   /** Whether a row has any metadata. */

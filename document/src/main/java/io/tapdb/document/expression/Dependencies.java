@@ -46,6 +46,13 @@ public final class Dependencies {
     addWhole();
   }
 
+  /** Forgets the metadata that these kinds provide. */
+  public void removeGiven(Set<Metadata> given) {
+    if (!metadata.isEmpty()) {
+      metadata.removeIf(kind -> kind.isGivenBy(given));
+    }
+  }
+
   /** The metadata that is read. */
   public Set<Metadata> metadata() {
     return metadata;

@@ -171,11 +171,21 @@ public final class ExpressionParser {
       case "REMOVE" -> Constant.MISSING;
       case "USER_ROLES" -> new Constant(context.operation().userRoles());
       case "CLUSTER_TIME" -> new Constant(Value.timestamp(context.operation().clusterTime()));
+      case "SEARCH_META" -> searchMeta();
       case "NOW" -> new Constant(Value.date(context.nowMillis()));
       default ->
           throw new TapdbException(
               QueryErrorCode.UNDEFINED_VARIABLE, "Use of undefined variable: " + name);
     };
+  }
+
+  private Expression searchMeta() {
+    if (context.searchMeta() == null) {
+      throw new TapdbException(
+          AnyErrorCode.of(6347902),
+          "Can't access $$SEARCH_META without a $search stage earlier in the pipeline");
+    }
+    return context.searchMeta().reference();
   }
 
   private Expression document(Doc document) {

@@ -6,19 +6,9 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
-import java.util.Set;
 
 /** {@code $meta}: a piece of the row's metadata, missing if the row does not have it. */
 record MetaExpression(Metadata kind) implements Expression {
-  /** What only search indexes provide: valid, but no row has it. */
-  private static final Set<String> OF_SEARCH_INDEXES =
-      Set.of(
-          "searchScore",
-          "searchHighlights",
-          "searchScoreDetails",
-          "searchSequenceToken",
-          "vectorSearchScore");
-
   static void register(OperatorRegistry registry) {
     registry.special("$meta", (argument, parser) -> parse(argument));
   }
@@ -29,11 +19,11 @@ record MetaExpression(Metadata kind) implements Expression {
           QueryErrorCode.META_NOT_STRING, "$meta only supports string arguments");
     }
     Metadata kind = Metadata.named(argument.string());
-    if (kind == null && !OF_SEARCH_INDEXES.contains(argument.string())) {
+    if (kind == null) {
       throw new TapdbException(
           QueryErrorCode.META_UNKNOWN, "Unsupported argument to $meta: " + argument.string());
     }
-    return kind == null ? Constant.MISSING : new MetaExpression(kind);
+    return new MetaExpression(kind);
   }
 
   @Override

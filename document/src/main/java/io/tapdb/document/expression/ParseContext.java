@@ -25,6 +25,7 @@ import java.util.random.RandomGenerator;
  * @param cost the memory of what has been parsed
  * @param ofIndex whether it is the filter of a partial index. That must choose the same documents
  *     in every release, so corrections of its operators do not apply.
+ * @param searchMeta the variable {@code $$SEARCH_META}; null unless a {@code $search} comes before
  */
 public record ParseContext(
     Operation operation,
@@ -33,17 +34,27 @@ public record ParseContext(
     Map<String, Value> variables,
     Collation collation,
     ParseCost cost,
-    boolean ofIndex) {
+    boolean ofIndex,
+    SearchMeta searchMeta) {
 
   private static final int WORK_PER_VARIABLE = 16;
 
   public ParseContext(Operation operation, long nowMillis, RandomGenerator random) {
-    this(operation, nowMillis, random, Map.of(), Collation.SIMPLE, new ParseCost(operation), false);
+    this(
+        operation,
+        nowMillis,
+        random,
+        Map.of(),
+        Collation.SIMPLE,
+        new ParseCost(operation),
+        false,
+        null);
   }
 
   /** The same context for the filter of a partial index. */
   public ParseContext forIndex() {
-    return new ParseContext(operation, nowMillis, random, variables, collation, cost, true);
+    return new ParseContext(
+        operation, nowMillis, random, variables, collation, cost, true, searchMeta);
   }
 
   /** The same context with another collation. */
@@ -57,13 +68,27 @@ public record ParseContext(
             variables,
             other.metered(operation.meter()),
             cost,
-            ofIndex);
+            ofIndex,
+            searchMeta);
   }
 
   /** The same context with a cost of its own, for what is parsed again for each row. */
   public ParseContext apart() {
     return new ParseContext(
-        operation, nowMillis, random, variables, collation, new ParseCost(operation), ofIndex);
+        operation,
+        nowMillis,
+        random,
+        variables,
+        collation,
+        new ParseCost(operation),
+        ofIndex,
+        searchMeta);
+  }
+
+  /** The same context with a new {@code $$SEARCH_META}. */
+  public ParseContext withSearchMeta() {
+    return new ParseContext(
+        operation, nowMillis, random, variables, collation, cost, ofIndex, new SearchMeta());
   }
 
   /** The same context with more variables. */
@@ -71,7 +96,8 @@ public record ParseContext(
     operation.meter().count((long) WORK_PER_VARIABLE * variables.size());
     Map<String, Value> more = new LinkedHashMap<>(variables);
     more.putAll(added);
-    return new ParseContext(operation, nowMillis, random, more, collation, cost, ofIndex);
+    return new ParseContext(
+        operation, nowMillis, random, more, collation, cost, ofIndex, searchMeta);
   }
 
   /**

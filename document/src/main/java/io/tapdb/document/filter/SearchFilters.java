@@ -83,6 +83,20 @@ public record SearchFilters(TextFilter text, NearFilter near) {
     requireIf(read.contains(Metadata.TEXT_SCORE), text, "text score");
     requireIf(read.contains(Metadata.GEO_NEAR_DISTANCE), near, "$geoNear distance");
     requireIf(read.contains(Metadata.GEO_NEAR_POINT), near, "$geoNear point");
+    checkScores(read, text);
+  }
+
+  /**
+   * Refuses {@code score} and {@code scoreDetails} for rows that have none. The metadata of search
+   * indexes is simply missing then, as in MongoDB before 8.3.
+   */
+  public static void checkNoScores(Set<Metadata> read) {
+    checkScores(read, null);
+  }
+
+  private static void checkScores(Set<Metadata> read, TextFilter text) {
+    requireIf(read.contains(Metadata.SCORE), text, "score");
+    requireIf(read.contains(Metadata.SCORE_DETAILS), null, "scoreDetails");
   }
 
   private static void requireIf(boolean read, Filter source, String name) {

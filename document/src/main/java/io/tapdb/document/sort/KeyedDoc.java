@@ -2,6 +2,7 @@
 package io.tapdb.document.sort;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Metadata;
 import java.util.Arrays;
 import java.util.Comparator;
 
@@ -14,6 +15,6 @@ public record KeyedDoc(byte[] key, Doc document) {
 
   /** Approximate memory in bytes. */
   long bytes() {
-    return (long) OVERHEAD + key.length + document.length();
+    return (long) OVERHEAD + key.length + document.length() + Metadata.bytesOn(document);
   }
 }

@@ -121,9 +121,7 @@ public final class SortPattern {
     }
     Value name = order.get("$meta");
     Metadata kind = name.isString() ? Metadata.named(name.string()) : null;
-    if (kind != Metadata.TEXT_SCORE
-        && kind != Metadata.GEO_NEAR_DISTANCE
-        && kind != Metadata.RAND_VAL) {
+    if (kind == null || !kind.isSortable()) {
       throw new TapdbException(QueryErrorCode.SORT_META_ILLEGAL, "Illegal $meta sort: " + order);
     }
     return new Part(FieldPath.of("$" + kind.keyword()), true, kind);

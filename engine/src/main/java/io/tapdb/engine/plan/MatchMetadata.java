@@ -36,7 +36,7 @@ public record MatchMetadata(PlanNode input, Set<Metadata> wanted, SortPattern so
     if (wanted.isEmpty()) {
       return rows;
     }
-    TextFilter text = wanted.contains(Metadata.TEXT_SCORE) ? SearchFilters.of(filter).text() : null;
+    TextFilter text = Metadata.TEXT_SCORE.isReadBy(wanted) ? SearchFilters.of(filter).text() : null;
     boolean inBranch =
         text != null
             && filter != text

@@ -74,8 +74,8 @@ public final class TextAccess implements SpecialAccess {
   }
 
   private static boolean readsScore(PlanningScope scope, Filter residual) {
-    return scope.spec().needed().metadata().contains(Metadata.TEXT_SCORE)
+    return Metadata.TEXT_SCORE.isReadBy(scope.spec().needed().metadata())
         || (residual != null
-            && Filters.dependencies(residual).metadata().contains(Metadata.TEXT_SCORE));
+            && Metadata.TEXT_SCORE.isReadBy(Filters.dependencies(residual).metadata()));
   }
 }

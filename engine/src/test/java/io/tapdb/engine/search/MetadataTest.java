@@ -116,7 +116,7 @@ class MetadataTest {
     failsWith(40218, "a distance", () -> afterSearch("{$set: {x: {$meta: 'geoNearDistance'}}}"));
     failsWith(2, "no sort", () -> db.find("{}", "{x: {$meta: 'sortKey'}}", "{}"));
     failsWith(17307, "no name", () -> afterSearch("{$set: {x: {$meta: 1}}}"));
-    failsWith(17308, "unknown", () -> afterSearch("{$set: {x: {$meta: 'score'}}}"));
+    failsWith(17308, "unknown", () -> afterSearch("{$set: {x: {$meta: 'rank'}}}"));
   }
 
   @Test
