@@ -2,13 +2,18 @@
 package io.tapdb.search;
 
 import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.document.search.vector.VectorDefinition;
 import io.tapdb.search.schema.IndexSchema;
+import io.tapdb.search.vector.VectorSchema;
 
 /** Chooses the schema of a definition. */
 public final class Schemas {
   private Schemas() {}
 
   public static IndexSchema of(SearchDefinition definition) {
+    if (definition instanceof VectorDefinition vectors) {
+      return new VectorSchema(vectors);
+    }
     throw new IllegalArgumentException("no schema for " + definition.getClass());
   }
 }

@@ -118,6 +118,11 @@ final class Comparison implements ValueMatcher {
   }
 
   @Override
+  public boolean usesCollation() {
+    return !collation.isSimple();
+  }
+
+  @Override
   public String operator() {
     return side.operator;
   }

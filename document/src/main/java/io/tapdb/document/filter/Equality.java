@@ -59,6 +59,11 @@ final class Equality implements ValueMatcher {
   }
 
   @Override
+  public boolean usesCollation() {
+    return !collation.isSimple();
+  }
+
+  @Override
   public String operator() {
     return "$eq";
   }

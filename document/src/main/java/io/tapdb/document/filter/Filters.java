@@ -11,6 +11,7 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Parses filters, and analyses whole ones. */
 public final class Filters {
@@ -175,5 +176,10 @@ public final class Filters {
     TestedValues tested = new TestedValues(elements);
     var unused = new PathWalk(path, WorkMeter.NONE).any(document, tested, null);
     return tested.values();
+  }
+
+  /** Shows an action all values that a filter tests at a path: an array after its elements. */
+  public static void forEachValueAt(Doc document, FieldPath path, Consumer<Value> action) {
+    var unused = new PathWalk(path, WorkMeter.NONE).any(document, new EveryValue(action), null);
   }
 }

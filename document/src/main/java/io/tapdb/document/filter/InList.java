@@ -94,6 +94,11 @@ final class InList implements ValueMatcher {
   }
 
   @Override
+  public boolean usesCollation() {
+    return !collation.isSimple();
+  }
+
+  @Override
   public String operator() {
     return "$in";
   }

@@ -41,7 +41,7 @@ public final class PathFilter implements Filter {
   }
 
   /** The filter that matches all other documents. */
-  PathFilter opposite() {
+  public PathFilter opposite() {
     return new PathFilter(path, test, !negated, meter);
   }
 
@@ -90,6 +90,11 @@ public final class PathFilter implements Filter {
   /** The argument of the operator. */
   public Value argument() {
     return test.argument();
+  }
+
+  /** Whether it compares its argument by a collation other than the simple one. */
+  public boolean usesCollation() {
+    return test.usesCollation();
   }
 
   /** Whether it matches the documents in which no value passes the operator. */

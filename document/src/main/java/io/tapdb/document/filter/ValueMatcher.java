@@ -51,6 +51,11 @@ interface ValueMatcher {
     return accepted == null ? null : accepted.complement();
   }
 
+  /** Whether it compares its argument by a collation other than the simple one. */
+  default boolean usesCollation() {
+    return false;
+  }
+
   /** The name of the operator. */
   String operator();
 

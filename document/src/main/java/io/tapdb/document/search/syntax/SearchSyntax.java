@@ -7,6 +7,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.SearchQuery;
+import io.tapdb.document.search.vector.VectorDefinition;
+import io.tapdb.document.search.vector.VectorQuery;
 
 /** Parses the definitions of search indexes and the stages that query them. */
 public final class SearchSyntax {
@@ -32,11 +34,11 @@ public final class SearchSyntax {
 
   /** Parses a definition of type {@code vectorSearch}. */
   public static SearchDefinition vectorDefinition(Doc definition) {
-    throw new TapdbException(ErrorCode.NOT_IMPLEMENTED, "indexes of type vectorSearch");
+    return VectorDefinition.parse(definition);
   }
 
   /** Parses the argument of {@code $vectorSearch}. */
   public static SearchQuery vectorQuery(Doc argument, ParseContext context) {
-    throw new TapdbException(ErrorCode.NOT_IMPLEMENTED, "$vectorSearch");
+    return VectorQuery.parse(argument, context);
   }
 }

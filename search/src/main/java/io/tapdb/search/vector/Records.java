@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.vector;
+
+import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.PathFilter;
+import io.tapdb.document.search.SearchScope;
+import java.io.IOException;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Query;
+
+/** Whole records as the subject of filters. */
+record Records(FilterPaths paths, IndexSearcher searcher, SearchScope scope) implements Subject {
+  @Override
+  public Selection indexed(PathFilter test) throws IOException {
+    Query query = paths.find(test);
+    return query == null ? null : Selection.of(query, searcher, scope.operation().meter());
+  }
+
+  @Override
+  public Selection read(Filter filter) throws IOException {
+    long[] ids = scope.matching(filter, Integer.MAX_VALUE);
+    return Selection.ofRecords(ids, searcher, scope.operation().meter());
+  }
+
+  @Override
+  public boolean matches(Filter filter, Neighbor neighbor) {
+    return filter.matches(scope.record(neighbor.recordId()));
+  }
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.vector;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.search.Hits;
+import io.tapdb.document.search.SearchQuery;
+import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.vector.VectorDefinition;
+import io.tapdb.document.search.vector.VectorField;
+import io.tapdb.document.search.vector.VectorQuery;
+import io.tapdb.search.schema.IndexSchema;
+import io.tapdb.search.schema.WriterUse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.analysis.core.KeywordAnalyzer;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.search.IndexSearcher;
+
+/** An index of the type {@code vectorSearch}. */
+public final class VectorSchema implements IndexSchema {
+  private final VectorDefinition definition;
+  private final VectorFields fields;
+  private final Analyzer analyzer = new KeywordAnalyzer();
+
+  /** Null if the definition has none. */
+  private final NestedRoot nestedRoot;
+
+  private final Level top;
+  private final Level nested;
+
+  /** What is indexed of a record, or of each of its nested documents. */
+  private record Level(List<FieldPath> vectors, FilterTerms filters) {}
+
+  public VectorSchema(VectorDefinition definition) {
+    this.definition = definition;
+    this.fields = new VectorFields(definition.vectors());
+    String root = definition.nestedRoot();
+    this.nestedRoot = root == null ? null : new NestedRoot(FieldPath.of(root));
+    this.top = level(definition, path -> !definition.isNested(path));
+    this.nested = level(definition, definition::isNested);
+  }
+
+  private static Level level(VectorDefinition definition, Predicate<String> paths) {
+    return new Level(
+        definition.vectors().stream()
+            .map(VectorField::path)
+            .filter(paths)
+            .map(FieldPath::of)
+            .toList(),
+        new FilterTerms(definition.filterPaths().stream().filter(paths).toList()));
+  }
+
+  @Override
+  public List<Document> documents(Doc record) {
+    if (nestedRoot == null) {
+      return List.of(filled(new Document(), top, record));
+    }
+    List<Document> block = new ArrayList<>();
+    for (Value child : nestedRoot.children(record)) {
+      block.add(filled(NestedRoot.newChild(block.size()), nested, nestedRoot.alone(child)));
+    }
+    block.add(filled(NestedRoot.newRoot(), top, record));
+    return block;
+  }
+
+  private Document filled(Document document, Level level, Doc source) {
+    level.vectors().forEach(path -> fields.add(document, path.text(), path.valueIn(source)));
+    level.filters().add(document, source);
+    return document;
+  }
+
+  @Override
+  public Analyzer analyzer() {
+    return analyzer;
+  }
+
+  @Override
+  public void configure(IndexWriterConfig config, WriterUse use) {
+    fields.configure(config, use);
+  }
+
+  @Override
+  public Hits search(SearchQuery any, IndexSearcher searcher, SearchScope scope)
+      throws IOException {
+    if (!(any instanceof VectorQuery query)) {
+      throw VectorFields.mistake(
+          "the index "
+              + any.index()
+              + " has the type vectorSearch, which only $vectorSearch reads");
+    }
+    if (query.asks().contains(VectorQuery.Extra.STORED_SOURCE) && !definition.storesSource()) {
+      throw VectorFields.mistake("returnStoredSource needs an index with a storedSource");
+    }
+    if (!definition.isNested(query.nearest().path())) {
+      return fields.search(query, top.filters(), searcher, scope);
+    }
+    try (FilteredSearch search = fields.begin(query.nearest(), searcher, scope)) {
+      search.require(
+          query.filter(), nestedRoot.subject(new Records(nested.filters(), searcher, scope)));
+      search.require(
+          query.parentFilter(), NestedRoot.parents(new Records(top.filters(), searcher, scope)));
+      boolean averages = query.scoreMode() == VectorQuery.ScoreMode.AVERAGE;
+      return new NeighborHits(averages ? search.bestOnAverage() : search.best(), scope.operation());
+    }
+  }
+
+  @Override
+  public void close() {
+    analyzer.close();
+  }
+}
