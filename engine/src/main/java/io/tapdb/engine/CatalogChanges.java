@@ -148,13 +148,15 @@ public final class CatalogChanges {
     tryOut(namespace, new CreateIndexes(namespace, specs, Uuids.random(ports.random())));
   }
 
-  private void tryOut(Namespace namespace, WriteTask<?> task) {
+  /** Throws what a change of definitions would fail with now; changes nothing. */
+  public void tryOut(Namespace namespace, WriteTask<?> task) {
     try (ReadView view = sets.apply(namespace).readView()) {
       var unused = task.plan(view);
     }
   }
 
-  private <R> void submit(
+  /** Commits a change of definitions. */
+  public <R> void submit(
       Namespace namespace, WriteTask<R> task, Operation operation, WriteListener<R> listener) {
     sets.apply(namespace).lane().submit(new StoppableTask<>(task, operation), false, listener);
   }

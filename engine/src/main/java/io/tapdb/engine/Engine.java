@@ -9,6 +9,7 @@ import io.tapdb.engine.define.ReplicatedIndexBuilds;
 import io.tapdb.engine.query.Aggregations;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.IndexBuildListener;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.RecordCache;
@@ -60,6 +61,7 @@ public final class Engine implements AutoCloseable {
   private final Links links;
   private final MemoryCollections memory;
   private final SystemCollections system;
+  private final SearchIndexes search;
   private final ReplicationRole role;
   private final ReplicatedIndexBuilds replicatedBuilds;
 
@@ -73,11 +75,12 @@ public final class Engine implements AutoCloseable {
     this.ports = ports;
     this.replicated = replicated;
     this.local = local;
-    this.maintenance = new EngineMaintenance(ports, replicated, local, localJournal);
+    this.search = new SearchIndexes(replicated.store(), replicated.catalogs(), ports.search());
+    this.maintenance = new EngineMaintenance(ports, replicated, local, localJournal, search);
     Function<Namespace, DataSet> sets = namespace -> namespace.isLocal() ? local : replicated;
     Queries queries = new Queries(ports.clock(), ports.random(), ports.spills());
     Aggregations aggregations =
-        new Aggregations(queries, ports.clock(), ports.random(), ports.spills());
+        new Aggregations(queries, ports.clock(), ports.random(), ports.spills(), search);
     this.reads = new Reads(sets, queries, aggregations);
     this.writes = new Writes(sets, queries, aggregations, ports);
     this.outputs =
@@ -256,6 +259,10 @@ public final class Engine implements AutoCloseable {
     return memory;
   }
 
+  public SearchIndexes search() {
+    return search;
+  }
+
   public Expiry expiry() {
     return expiry;
   }
@@ -297,6 +304,7 @@ public final class Engine implements AutoCloseable {
 
   /** Refuses writes from now on, before the stores are closed; waiting ones fail. */
   public void stopWrites() {
+    search.stop();
     ports.stableStore().prepareClose();
     replicated.lane().close();
     local.lane().close();
@@ -344,6 +352,7 @@ public final class Engine implements AutoCloseable {
   /** Closes the stores; cursors must have been closed before. */
   @Override
   public void close() {
+    search.close();
     replicated.close();
     local.close();
   }

@@ -4,6 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Namespace;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.oplog.OpTime;
@@ -22,10 +23,16 @@ public final class EngineMaintenance {
   private final DataSet replicated;
   private final DataSet local;
   private final LocalJournal localJournal;
+  private final SearchIndexes search;
   private volatile boolean holdsWrites;
 
   EngineMaintenance(
-      EnginePorts ports, DataSet replicated, DataSet local, LocalJournal localJournal) {
+      EnginePorts ports,
+      DataSet replicated,
+      DataSet local,
+      LocalJournal localJournal,
+      SearchIndexes search) {
+    this.search = search;
     this.ports = ports;
     this.replicated = replicated;
     this.local = local;
@@ -65,6 +72,7 @@ public final class EngineMaintenance {
     }
     boolean worked = replicated.store().maintenance().maintain(nowMillis);
     replicated.lane().resume();
+    search.trim();
     return worked;
   }
 

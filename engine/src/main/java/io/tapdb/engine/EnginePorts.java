@@ -2,6 +2,7 @@
 package io.tapdb.engine;
 
 import io.tapdb.document.sort.Spill;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
@@ -26,6 +27,7 @@ import java.util.random.RandomGenerator;
  * @param workers threads that may wait for the disk
  * @param processors how many of them can compute at once
  * @param onFault called with broken invariants
+ * @param search the files of search indexes
  */
 public record EnginePorts(
     StableStore stableStore,
@@ -38,4 +40,5 @@ public record EnginePorts(
     RandomGenerator random,
     Executor workers,
     int processors,
-    Consumer<Throwable> onFault) {}
+    Consumer<Throwable> onFault,
+    SearchIndexes.Setup search) {}

@@ -23,6 +23,7 @@ import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.store.CaffeineCache;
@@ -201,7 +202,8 @@ public final class TestEngine {
                   PROCESSORS,
                   fault -> {
                     throw new AssertionError("broken invariant", fault);
-                  }),
+                  },
+                  SearchIndexes.Setup.none()),
               memory);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

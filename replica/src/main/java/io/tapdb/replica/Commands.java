@@ -70,7 +70,6 @@ import io.tapdb.replica.command.definition.ListDatabasesCommand;
 import io.tapdb.replica.command.definition.ListIndexesCommand;
 import io.tapdb.replica.command.definition.ReIndexCommand;
 import io.tapdb.replica.command.definition.RenameCollectionCommand;
-import io.tapdb.replica.command.definition.SearchIndexCommand;
 import io.tapdb.replica.command.definition.SetIndexCommitQuorumCommand;
 import io.tapdb.replica.command.definition.ValidateAllCommand;
 import io.tapdb.replica.command.definition.ValidateCommand;
@@ -129,6 +128,10 @@ import io.tapdb.replica.command.report.CollectionReports;
 import io.tapdb.replica.command.report.NodeReports;
 import io.tapdb.replica.command.report.NodeStages;
 import io.tapdb.replica.command.report.ShapeReport;
+import io.tapdb.replica.command.search.ListSearchIndexesCommand;
+import io.tapdb.replica.command.search.SearchDefining;
+import io.tapdb.replica.command.search.SearchIndexStatesCommand;
+import io.tapdb.replica.command.search.SearchListing;
 import io.tapdb.replica.command.transaction.AbortTransactionCommand;
 import io.tapdb.replica.command.transaction.CommitTransactionCommand;
 import io.tapdb.replica.command.user.UserCommands;
@@ -227,7 +230,9 @@ public final class Commands {
     commands.addAll(ReaderCommand.all(links.feeds().readers(), all.acknowledgement));
     commands.add(
         new CreateReaderCommand(node.data(), node.levels(), links.feeds(), all.acknowledgement));
-    commands.addAll(SearchIndexCommand.all());
+    commands.addAll(new SearchDefining(node, all.acknowledgement).commands());
+    commands.add(new ListSearchIndexesCommand(new SearchListing(node)));
+    commands.add(new SearchIndexStatesCommand(new SearchListing(node)));
     commands.addAll(UserCommands.of(node, all.acknowledgement));
     ClusterControl cluster =
         new ClusterControl(node, clusters, links.control(), all.acknowledgement);
@@ -309,7 +314,8 @@ public final class Commands {
     return new NodeStages(
         new NodeReports(data, node.sessions(), operations, node.requestHooks().querySettings()),
         new CollectionReports(data, collStats, slow, node.process(), node.clock()),
-        new ShapeReport(data, node.requestHooks().queryStats(), node.clock()));
+        new ShapeReport(data, node.requestHooks().queryStats(), node.clock()),
+        new SearchListing(node));
   }
 
   private List<Command> catalog() {

@@ -7,6 +7,7 @@ import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.MemoryRefill;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.node.SearchIndexing;
 import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
@@ -23,6 +24,7 @@ final class Housekeeping {
   private final NodeContext context;
   private final NodeData data;
   private final MemoryRefill refill;
+  private final SearchIndexing search;
   private volatile boolean stopped;
 
   Housekeeping(NodePorts ports, NodeContext context, MemoryRefill refill) {
@@ -30,6 +32,7 @@ final class Housekeeping {
     this.context = context;
     this.data = context.data();
     this.refill = refill;
+    this.search = new SearchIndexing(context, ports.threads());
   }
 
   /**
@@ -45,6 +48,7 @@ final class Housekeeping {
           endStopped();
           data.use(
               () -> {
+                search.tick(data.engine().search());
                 store.update(data.engine().maintenance());
                 data.maintenance().stall().look();
               });
@@ -72,6 +76,7 @@ final class Housekeeping {
 
   void stop() {
     stopped = true;
+    search.stop();
   }
 
   private void repeat(long millis, Runnable task) {

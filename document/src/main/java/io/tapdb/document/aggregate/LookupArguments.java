@@ -180,7 +180,7 @@ final class LookupArguments {
     }
     List<Stage> stages = new ArrayList<>(rest.stages());
     stages.add(
-        rest.hasSource() ? 1 : 0,
+        rest.hasSource() || rest.search() != null ? 1 : 0,
         new Match(LocalValues.matching(foreignField, values, context.expressions())));
 
     return Pipeline.of(

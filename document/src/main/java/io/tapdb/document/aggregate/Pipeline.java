@@ -23,6 +23,9 @@ import java.util.Set;
 
 /** A parsed pipeline. Immutable and reusable. */
 public final class Pipeline {
+  /** The pipeline without stages. */
+  public static final Pipeline EMPTY = new Pipeline(List.of());
+
   private static final int MAX_STAGES = 1000;
 
   private final List<Stage> stages;
@@ -73,7 +76,7 @@ public final class Pipeline {
 
   private static void checkSource(List<Stage> stages) {
     for (int i = 1; i < stages.size(); i++) {
-      if (stages.get(i) instanceof SourceStage) {
+      if (stages.get(i) instanceof SourceStage || stages.get(i) instanceof Search) {
         throw new TapdbException(
             QueryErrorCode.STAGE_NOT_FIRST,
             stages.get(i).describe().firstName()
@@ -102,14 +105,6 @@ public final class Pipeline {
       throw UnparsedStages.refusal(name, context);
     }
     return parser.parse(specification.get(name), context);
-  }
-
-  /** The error for stages that need search indexes. */
-  public static TapdbException searchNotEnabled() {
-    return new TapdbException(
-        ErrorCode.SEARCH_NOT_ENABLED,
-        "search indexes are a service of Atlas outside the database, which this server does not"
-            + " have");
   }
 
   /**
@@ -144,6 +139,16 @@ public final class Pipeline {
   /** Whether the pipeline starts with a stage that produces rows without input. */
   public boolean hasSource() {
     return !stages.isEmpty() && stages.getFirst() instanceof SourceStage;
+  }
+
+  /** The first stage if it queries a search index, otherwise null. */
+  public Search search() {
+    return !stages.isEmpty() && stages.getFirst() instanceof Search search ? search : null;
+  }
+
+  /** The pipeline without its first stage. */
+  public Pipeline afterFirst() {
+    return new Pipeline(stages.subList(1, stages.size()));
   }
 
   /**

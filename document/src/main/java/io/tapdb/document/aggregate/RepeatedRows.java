@@ -61,6 +61,7 @@ final class RepeatedRows implements AutoCloseable {
       Value text = Value.of(stage.describe());
       context.operation().meter().count((long) text.length() * (1 + variables.size()));
       if (Pipeline.mayBeRandom(text)
+          || (stage instanceof Search search && search.isMetaRead())
           || variables.stream().anyMatch(name -> ExpressionText.mentions(text, name))) {
         break;
       }

@@ -15,6 +15,7 @@ public enum ReportStage {
   INDEX_STATS("$indexStats"),
   CLUSTER_CATALOG("$listClusterCatalog"),
   LOCAL_SESSIONS("$listLocalSessions"),
+  SEARCH_INDEXES("$listSearchIndexes"),
   SESSIONS("$listSessions"),
   PLAN_CACHE_STATS("$planCacheStats"),
   QUERY_SETTINGS("$querySettings"),

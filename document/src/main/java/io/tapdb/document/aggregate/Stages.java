@@ -46,6 +46,9 @@ final class Stages {
     parsers.put("$fill", Fill::parse);
     parsers.put("$densify", Densify::parse);
     parsers.put(GeoNear.NAME, GeoNear::parse);
+    for (String name : List.of(Search.TEXT, Search.META, Search.VECTOR)) {
+      one(parsers, name, (value, context) -> Search.parse(name, value, context));
+    }
     return Map.copyOf(parsers);
   }
 

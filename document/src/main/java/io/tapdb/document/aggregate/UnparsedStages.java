@@ -5,12 +5,9 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
-import java.util.Set;
 
 /** Says why a stage that has no parser is refused: it is misplaced, left out, or unknown. */
 final class UnparsedStages {
-  private static final Set<String> SEARCH_STAGES =
-      Set.of("$listSearchIndexes", "$search", "$searchMeta", "$vectorSearch");
 
   private static final String STREAM = "$changeStream";
   private static final String SPLIT = "$changeStreamSplitLargeEvent";
@@ -18,9 +15,6 @@ final class UnparsedStages {
   private UnparsedStages() {}
 
   static TapdbException refusal(String name, PipelineContext context) {
-    if (SEARCH_STAGES.contains(name)) {
-      return Pipeline.searchNotEnabled();
-    }
     if (!ReportStage.isOne(name) && !name.equals(STREAM) && !name.equals(SPLIT)) {
       return new TapdbException(
           QueryErrorCode.UNRECOGNIZED_STAGE,

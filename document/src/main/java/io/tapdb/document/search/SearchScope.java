@@ -15,6 +15,11 @@ public interface SearchScope {
   /** How many hits the later stages read at most, skipped ones included; 0 if that is unknown. */
   long wanted();
 
+  /** Whether the request is an {@code explain}. */
+  default boolean isExplained() {
+    return false;
+  }
+
   /** The document of a record; null if it does not exist. */
   Doc record(long recordId);
 

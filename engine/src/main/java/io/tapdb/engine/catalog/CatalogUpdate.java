@@ -198,6 +198,9 @@ public final class CatalogUpdate {
 
   /** The entry contains the complete new options and index specifications. */
   private Outcome modify() {
+    if (SearchIndexEntry.isChangedBy(command)) {
+      return command.has(SearchIndexEntry.PUT) ? putSearchIndex() : dropSearchIndex();
+    }
     CollectionEntry changed = collection();
     Value options = command.get("options");
     if (options.isDocument()) {
@@ -209,6 +212,32 @@ public final class CatalogUpdate {
       changed = changed.withIndex(spec.get("name").string(), old -> old.withSpec(spec), timestamp);
     }
     return changed(changed, 0);
+  }
+
+  /** A new version keeps the place and the table of the one before. */
+  private Outcome putSearchIndex() {
+    CollectionEntry collection = collection();
+    Doc logged = command.get(SearchIndexEntry.PUT).doc();
+    SearchIndexEntry old = collection.searchIndexWithId(logged.get("id").string());
+    int table = old == null ? Tables.id(before.nextTable(), Tables.RANGE) : old.table();
+    SearchIndexEntry index = SearchIndexEntry.ofLogged(logged, timestamp, table);
+    List<SearchIndexEntry> all = new ArrayList<>(collection.searchIndexes());
+    if (old == null) {
+      all.add(index);
+    } else {
+      all.set(all.indexOf(old), index);
+    }
+    return changed(collection.withSearchIndexes(all, timestamp), old == null ? 1 : 0);
+  }
+
+  private Outcome dropSearchIndex() {
+    CollectionEntry collection = collection();
+    SearchIndexEntry gone =
+        collection.searchIndexWithId(command.get(SearchIndexEntry.DROP).string());
+    List<SearchIndexEntry> kept = new ArrayList<>(collection.searchIndexes());
+    kept.remove(gone);
+    CollectionEntry changed = collection.withSearchIndexes(kept, timestamp);
+    return new Outcome(before.with(changed, 0), List.of(row(changed)), List.of(gone.table()));
   }
 
   private Outcome addIndexes(List<Doc> specs, boolean building) {

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
  * @param options the options it was created with
  * @param indexes the one on {@code _id} first or, of a time series collection, its stored order
  * @param version timestamp of the last change to any of the above that plans rely on
+ * @param searchIndexes in the order of their creation
  */
 public record CollectionEntry(
     Namespace namespace,
@@ -34,7 +35,8 @@ public record CollectionEntry(
     int recordTable,
     Doc options,
     List<IndexEntry> indexes,
-    long version) {
+    long version,
+    List<SearchIndexEntry> searchIndexes) {
 
   /** The option of a clustered collection: the specification of its index on {@code _id}. */
   public static final String CLUSTERED_INDEX = "clusteredIndex";
@@ -58,9 +60,32 @@ public record CollectionEntry(
 
   public static final String SOURCES = "sources";
 
+  private static final String SEARCH_INDEXES = "searchIndexes";
+
   /** Keeps the options, but not the row or log entry that they are a part of. */
   public CollectionEntry {
     options = options.isEmpty() ? Doc.EMPTY : options.detached();
+  }
+
+  /** A collection without search indexes. */
+  public CollectionEntry(
+      Namespace namespace,
+      UUID uuid,
+      int recordTable,
+      Doc options,
+      List<IndexEntry> indexes,
+      long version) {
+    this(namespace, uuid, recordTable, options, indexes, version, List.of());
+  }
+
+  /** The search index of that name, or null. */
+  public SearchIndexEntry searchIndex(String name) {
+    return searchIndexes.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
+  }
+
+  /** The search index with that id, or null. */
+  public SearchIndexEntry searchIndexWithId(String id) {
+    return searchIndexes.stream().filter(each -> each.id().equals(id)).findAny().orElse(null);
   }
 
   /** Whether its documents and index keys never reach the store on disk. */
@@ -178,12 +203,18 @@ public record CollectionEntry(
     List<Integer> tables = new ArrayList<>();
     tables.add(recordTable);
     indexes.forEach(index -> tables.add(index.table()));
+    searchIndexes.forEach(index -> tables.add(index.table()));
     return tables;
   }
 
   CollectionEntry withIndexes(List<IndexEntry> changed, long timestamp) {
     return new CollectionEntry(
-        namespace, uuid, recordTable, options, List.copyOf(changed), timestamp);
+        namespace, uuid, recordTable, options, List.copyOf(changed), timestamp, searchIndexes);
+  }
+
+  CollectionEntry withSearchIndexes(List<SearchIndexEntry> changed, long timestamp) {
+    return new CollectionEntry(
+        namespace, uuid, recordTable, options, indexes, timestamp, List.copyOf(changed));
   }
 
   /** Changes one index, which keeps its position. */
@@ -203,11 +234,12 @@ public record CollectionEntry(
   }
 
   CollectionEntry withNamespace(Namespace to, long timestamp) {
-    return new CollectionEntry(to, uuid, recordTable, options, indexes, timestamp);
+    return new CollectionEntry(to, uuid, recordTable, options, indexes, timestamp, searchIndexes);
   }
 
   CollectionEntry withOptions(Doc changed, long timestamp) {
-    return new CollectionEntry(namespace, uuid, recordTable, changed, indexes, timestamp);
+    return new CollectionEntry(
+        namespace, uuid, recordTable, changed, indexes, timestamp, searchIndexes);
   }
 
   /** A UUID as a binary value; null gives a missing one. */
@@ -238,7 +270,11 @@ public record CollectionEntry(
             .put("version", version)
             .openArray("indexes");
     indexes.forEach(index -> row.add(index.encode()));
-    return row.close().build();
+    row.close();
+    if (!searchIndexes.isEmpty()) {
+      row.putDocs(SEARCH_INDEXES, searchIndexes.stream().map(SearchIndexEntry::encode).toList());
+    }
+    return row.build();
   }
 
   static CollectionEntry decode(Doc row) {
@@ -250,6 +286,10 @@ public record CollectionEntry(
         row.get("table").int32(),
         row.get("options").doc(),
         List.copyOf(indexes),
-        row.get("version").int64());
+        row.get("version").int64(),
+        row.has(SEARCH_INDEXES)
+            ? List.copyOf(
+                row.get(SEARCH_INDEXES).doc().values(each -> SearchIndexEntry.decode(each.doc())))
+            : List.of());
   }
 }

@@ -9,6 +9,11 @@ final class HeapSizes {
   private static final int COLLECTION_BYTES = 520;
 
   private static final int INDEX_BYTES = 256;
+
+  /** With its open reader, its analyzers and its parsed definition. */
+  private static final int SEARCH_INDEX_BYTES = 16 << 10;
+
+  private static final int SEARCH_DEFINITION_FACTOR = 8;
   private static final int VIEW_BYTES = 256;
 
   /** A node of a map with its key, besides the characters. */
@@ -23,6 +28,9 @@ final class HeapSizes {
     long bytes = COLLECTION_BYTES + of(collection.namespace()) + collection.options().length();
     for (IndexEntry index : collection.indexes()) {
       bytes += index.definition() == IndexDefinition.PLAIN_ID ? 0 : of(index);
+    }
+    for (SearchIndexEntry index : collection.searchIndexes()) {
+      bytes += SEARCH_INDEX_BYTES + (long) SEARCH_DEFINITION_FACTOR * index.definition().length();
     }
     return bytes;
   }

@@ -18,6 +18,8 @@ public enum Trait {
   /** One of its indexes is being built. */
   BUILDING,
 
+  /** It has search indexes. */
+  SEARCHED,
   /** It holds the results of an unfinished {@code $out}. */
   UNFINISHED_OUTPUT;
 
@@ -29,6 +31,7 @@ public enum Trait {
           collection.options().has(CollectionEntry.MIRROR)
               || collection.options().has(CollectionEntry.SOURCES);
       case BUILDING -> collection.indexes().stream().anyMatch(IndexEntry::building);
+      case SEARCHED -> !collection.searchIndexes().isEmpty();
       case UNFINISHED_OUTPUT -> collection.namespace().isUnfinishedOutput();
     };
   }

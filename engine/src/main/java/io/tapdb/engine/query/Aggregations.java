@@ -17,6 +17,7 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ public final class Aggregations {
   private final InstantSource clock;
   private final RandomGenerator random;
   private final Supplier<Spill> spills;
+  private final SearchIndexes search;
 
   /**
    * Creates the runner.
@@ -46,7 +48,12 @@ public final class Aggregations {
    * @param spills creates disk space for one pipeline
    */
   public Aggregations(
-      Queries queries, InstantSource clock, RandomGenerator random, Supplier<Spill> spills) {
+      Queries queries,
+      InstantSource clock,
+      RandomGenerator random,
+      Supplier<Spill> spills,
+      SearchIndexes search) {
+    this.search = search;
     this.queries = queries;
     this.clock = clock;
     this.random = random;
@@ -172,7 +179,7 @@ public final class Aggregations {
         views,
         find(request),
         operation,
-        new PipelineSources.Resources(spill, random, parsed.cost().bytes()));
+        new PipelineSources.Resources(spill, random, search, parsed.cost().bytes()));
   }
 
   private static FindRequest find(AggregateRequest request) {

@@ -38,6 +38,11 @@ final class PipelineExplanation {
 
   /** Explains a pipeline that begins with a collection. */
   Doc ofCollection(FindRequest request, PushedDownFind find, ReadView view, Verbosity verbosity) {
+    if (find.rest().search() != null) {
+      Rows hits = sources.search(request, find.rest(), true, true).documents();
+      boolean runs = verbosity.runs();
+      return stages(null, run(hits, find.rest().stages(), runs), runs);
+    }
     Reader reader = Queries.borrowed(request, view, context.operation());
     PushedDownFind part = queries.plans().adapted(find, request, reader);
     ParsedQuery query = ParsedQuery.of(request, part);

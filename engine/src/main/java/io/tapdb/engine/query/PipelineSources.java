@@ -8,6 +8,8 @@ import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.aggregate.StageContext;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.SearchFilters;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -15,6 +17,7 @@ import io.tapdb.engine.join.JoinTables;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -45,6 +48,8 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   private final StageContext context;
   private final long parsedBytes;
   private final List<PlanRows> open = new ArrayList<>();
+  private final List<SearchRows> searches = new ArrayList<>();
+  private final SearchIndexes searchIndexes;
   private JoinStatistics statistics;
   private long randomReads;
 
@@ -73,14 +78,17 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     this.options = first.options();
     this.operation = operation;
     this.parsedBytes = resources.parsedBytes();
+    this.searchIndexes = resources.search();
     this.tables = new JoinTables(options.sortBytes(), operation.queryMemory());
     this.context =
         new StageContext(
             operation, options.sortBytes(), resources.spill(), resources.random(), this);
   }
 
-  /** Disk space and randomness for the stages, and the memory of their parsed form. */
-  record Resources(Spill spill, RandomGenerator random, long parsedBytes) {}
+  /**
+   * Disk space, randomness and search indexes for the stages, and the memory of their parsed form.
+   */
+  record Resources(Spill spill, RandomGenerator random, SearchIndexes search, long parsedBytes) {}
 
   /** The memory of the whole pipeline. */
   long heldBytes() {
@@ -142,12 +150,37 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
   }
 
   private Rows run(FindRequest request, PushedDownFind part, JoinTables joins) {
-    Beginning beginning = begin(request, part, joins);
+    Beginning beginning =
+        part.rest().search() == null
+            ? begin(request, part, joins)
+            : search(request, part.rest(), joins == null, false);
     return beginning.rest().run(beginning.documents(), context);
   }
 
   /** The documents found by a plan, and the stages that remain. */
-  private record Beginning(Rows documents, Pipeline rest) {}
+  record Beginning(Rows documents, Pipeline rest) {}
+
+  /**
+   * Begins a pipeline whose first stage is a search.
+   *
+   * @param isOwn whether it is not a joined one
+   * @param explained whether all stages have to remain
+   */
+  Beginning search(FindRequest request, Pipeline pipeline, boolean isOwn, boolean explained) {
+    SearchFilters.of(Always.TRUE).checkAvailable(pipeline.dependencies().metadata());
+    SearchRows rows =
+        new SearchRows(
+            new SearchRows.Setting(queries, searchIndexes, views, request, operation, explained),
+            pipeline.search(),
+            searches::remove);
+    searches.add(rows);
+    Pipeline rest = explained ? pipeline : rows.pushDown(pipeline.afterFirst());
+    if (isOwn) {
+      operation.plan(rows.summary());
+    }
+    rows.begin();
+    return new Beginning(rows, rest);
+  }
 
   private Beginning begin(FindRequest request, PushedDownFind find, JoinTables joins) {
     ReadView view = views.open();
@@ -207,6 +240,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   void detach() {
     open.forEach(PlanRows::detach);
+    searches.forEach(SearchRows::detach);
     tables.endBatch();
     views.detach();
     operation.rest();
@@ -217,6 +251,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     operation.queryMemory().close();
     open.forEach(PlanRows::close);
     open.clear();
+    List.copyOf(searches).forEach(SearchRows::close);
     views.detach();
   }
 }

@@ -151,6 +151,11 @@ final class History {
     past.view().release();
   }
 
+  /** The first timestamp of the oldest state; the given one if there is none. */
+  long firstTimestamp(long otherwise) {
+    return oldestFirst.isEmpty() ? otherwise : oldestFirst.getFirst().view().firstTimestamp();
+  }
+
   /** The newest view that can still be read at that timestamp, or null. */
   View find(long timestamp) {
     View found = null;

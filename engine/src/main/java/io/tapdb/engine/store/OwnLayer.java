@@ -2,7 +2,9 @@
 package io.tapdb.engine.store;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -38,6 +40,12 @@ public final class OwnLayer implements Layer {
   /** Whether the transaction has written or removed that record. */
   public boolean hasRecord(int table, long recordId) {
     return findRecord(table, recordId, 0) != null;
+  }
+
+  List<Long> records(int table) {
+    return tables.getOrDefault(table, Collections.emptyNavigableMap()).keySet().stream()
+        .map(Tables::recordId)
+        .toList();
   }
 
   /** The tables with entries. */

@@ -63,6 +63,11 @@ public final class Snapshot implements AutoCloseable {
     return this;
   }
 
+  /** The records that the transaction of this snapshot has written or removed; mostly none. */
+  public List<Long> ownRecords(int table) {
+    return own == null ? List.of() : own.records(table);
+  }
+
   /** Another snapshot of the same state, which is closed separately. */
   public Snapshot duplicate() {
     if (!view.acquire()) {

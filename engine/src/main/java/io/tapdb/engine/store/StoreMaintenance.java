@@ -89,6 +89,16 @@ public final class StoreMaintenance {
     emptyAt = entry;
   }
 
+  /** The newest entry that can never be rolled back. */
+  public OpTime stable() {
+    return stable;
+  }
+
+  /** Whether the stable store has to stay as it is. */
+  public boolean keepsStore() {
+    return keepsStore;
+  }
+
   /** Whether that entry may be flushed. */
   public boolean isStable(OpTime opTime) {
     return !opTime.isAfter(stable);

@@ -203,6 +203,11 @@ public final class VersionStore implements AutoCloseable {
     }
   }
 
+  /** No state before this timestamp can be opened any more. */
+  public synchronized long oldestTimestamp() {
+    return history.firstTimestamp(view.firstTimestamp());
+  }
+
   /** Keeps the current state readable with {@link #openAt}. */
   public synchronized HistoryHold hold() {
     return history.hold(published.timestamp());

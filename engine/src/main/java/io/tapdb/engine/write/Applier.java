@@ -13,6 +13,7 @@ import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.image.PreImages;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.link.LinkRows;
+import io.tapdb.engine.searchindex.ChangeRowWriter;
 import io.tapdb.engine.session.SessionHead;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.session.StatementMark;
@@ -33,6 +34,7 @@ final class Applier {
   private final CatalogHistory catalogs;
   private final TransactionRules rules;
   private final PreImages images;
+  private final ChangeRowWriter searchRows;
   private final MemoryApplier memory;
 
   /** The session of the log entries applied last, while its rows are not up to date. */
@@ -46,6 +48,7 @@ final class Applier {
     this.store = store;
     this.catalogs = catalogs;
     this.images = new PreImages(store);
+    this.searchRows = new ChangeRowWriter(store);
     this.memory = new MemoryApplier(store, catalogs, this);
   }
 
@@ -77,6 +80,7 @@ final class Applier {
       memory.passedOver(write.passedOver());
     }
     images.applied(opTime, write.collection(), image);
+    searchRows.written(write.collection(), write.recordId(), opTime);
     store.ages().written(table, write.recordId(), write.born(opTime), opTime);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
     putKeys(write, opTime);

@@ -18,6 +18,7 @@ import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.io.RocksSpillStore;
@@ -69,7 +70,8 @@ final class SpillScene {
                 Seeds.random(2),
                 Runnable::run,
                 1,
-                SpillScene::fault),
+                SpillScene::fault,
+                SearchIndexes.Setup.none()),
             new MemoryTables(Long.MAX_VALUE));
     engine.role().lead(1);
     engine.finishRecovery(

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.IdleOptions;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.replica.data.ModifyDescription;
 import io.tapdb.replica.data.ShownCommands;
@@ -68,7 +69,8 @@ final class Change {
             case "create" -> "create";
             case "createIndexes", "commitIndexBuild" -> "createIndexes";
             case "dropIndexes" -> "dropIndexes";
-            case "collMod" -> "modify";
+            case "collMod" ->
+                SearchIndexEntry.isChangedBy(operation.get("o").doc()) ? null : "modify";
             case "drop" -> "drop";
             case "renameCollection" -> "rename";
             case "dropDatabase" -> "dropDatabase";

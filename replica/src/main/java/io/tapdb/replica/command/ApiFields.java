@@ -4,6 +4,7 @@ package io.tapdb.replica.command;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.ReportStage;
+import io.tapdb.document.aggregate.Search;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -129,7 +130,7 @@ public final class ApiFields {
   private static void checkStage(Doc stage) {
     String name = String.valueOf(stage.firstName());
     boolean isCollStats = ReportStage.named(name) == ReportStage.COLL_STATS;
-    if (name.equals("$search") || (ReportStage.isOne(name) && !isCollStats)) {
+    if (Search.isOne(name) || (ReportStage.isOne(name) && !isCollStats)) {
       throw notPartOfIt("stage " + name);
     }
     Value options = stage.get(name);

@@ -8,6 +8,7 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.store.MemoryTables;
@@ -51,7 +52,8 @@ final class DataOpening {
       MemoryTables memory,
       RequiredLevels levels,
       DamageRecord damage,
-      Condition condition) {}
+      Condition condition,
+      SearchIndexes.Setup search) {}
 
   /**
    * What an engine is connected to.
@@ -220,7 +222,8 @@ final class DataOpening {
         ports.random(),
         ports.workers(),
         ports.workers().processors(),
-        hooks.onFault());
+        hooks.onFault(),
+        lasting.search());
   }
 
   private void replay() throws IOException {

@@ -8,6 +8,8 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.catalog.CatalogMemory;
+import io.tapdb.engine.searchindex.SearchCounts;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
@@ -49,6 +51,7 @@ public final class NodeData {
   private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
+  private final SearchIndexes.Setup search;
   private final DamageRecord damage;
   private final Condition condition = new Condition();
   private volatile OpenData now;
@@ -90,6 +93,12 @@ public final class NodeData {
             CatalogMemory.ofHeap(accounts.node(), heap),
             WriteAccounts.ofHeap(
                 heap, accounts.operations(), accounts.transactions(), accounts.reserve()));
+    this.search =
+        new SearchIndexes.Setup(
+            ports.stores().searchFiles(),
+            ports.stores().searchSettings(heap),
+            new SearchLog(ports.log()),
+            new SearchCounts());
     this.memory = new MemoryTables(heap / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
   }
@@ -123,7 +132,7 @@ public final class NodeData {
         new DataOpening(
             ports,
             settings,
-            new DataOpening.Lasting(engineSettings, memory, levels, damage, condition),
+            new DataOpening.Lasting(engineSettings, memory, levels, damage, condition, search),
             new DataOpening.Hooks(
                 journal,
                 formatGate,
@@ -259,6 +268,11 @@ public final class NodeData {
   /** The damage found in the files of this node; the same record after the data are reopened. */
   public DamageRecord damage() {
     return damage;
+  }
+
+  /** What the search indexes have done, also before the data were reopened. */
+  public SearchCounts searchCounts() {
+    return search.counts();
   }
 
   /** What damage has made of the data. */
@@ -419,6 +433,9 @@ public final class NodeData {
         log -> {
           // they may be what is wrong, and would pass for those of a copy with the same optime
           memory.forget();
+          for (String index : search.files().names()) {
+            search.files().delete(index);
+          }
           what.make(ports, settings, damage, log, change);
         };
     reopen(interrupt, all, done);

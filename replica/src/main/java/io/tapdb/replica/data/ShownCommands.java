@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.Retention;
 import io.tapdb.engine.catalog.RoleChange;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.catalog.WriteBlock;
 import io.tapdb.engine.define.TimeSeriesOptions;
@@ -82,7 +83,7 @@ public final class ShownCommands {
             new Namespace(logged.get("ns").string().split("\\.", 2)[0], command.get(name).string());
         Namespace shown = ShownEntries.name(target);
         Doc renamed = DocEdits.with(command, name, Value.of(shown.collection()));
-        yield target.equals(ShownEntries.SETTINGS)
+        yield target.equals(ShownEntries.SETTINGS) || SearchIndexEntry.isChangedBy(command)
             ? List.of(ShownEntries.asNoOp(logged))
             : new ShownCommands(logged, renamed).ofCollection(shown);
       }

@@ -59,6 +59,9 @@ public final class FeatureLevel {
   /** Time series collections, which are stored in blocks of columns. */
   public static final int TIME_SERIES = 5;
 
+  /** Search indexes, with their oplog entries and their rows in the catalog. */
+  public static final int SEARCH_INDEXES = 6;
+
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 

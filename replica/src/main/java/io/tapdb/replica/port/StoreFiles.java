@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
+import io.tapdb.engine.searchindex.SearchFiles;
+import io.tapdb.engine.searchindex.SearchSettings;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
@@ -30,6 +32,16 @@ public interface StoreFiles {
 
   /** A cache of frequently read values of the stable store; initially empty. */
   RecordCache cache();
+
+  /** The files of search indexes. */
+  default SearchFiles searchFiles() {
+    return SearchFiles.NONE;
+  }
+
+  /** The bounds of search indexes on a node with that heap. */
+  default SearchSettings searchSettings(long heapBytes) {
+    return SearchSettings.ofHeap(heapBytes);
+  }
 
   /** The files for documents that a rollback removes. */
   RollbackFiles rollbackFiles();

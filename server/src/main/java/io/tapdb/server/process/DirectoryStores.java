@@ -2,6 +2,7 @@
 package io.tapdb.server.process;
 
 import io.tapdb.engine.io.FileTrees;
+import io.tapdb.engine.searchindex.SearchFiles;
 import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
@@ -15,6 +16,8 @@ import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.StoreFiles;
 import io.tapdb.replica.port.UserRequests;
+import io.tapdb.search.LuceneFiles;
+import io.tapdb.search.io.DiskDirectories;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.user.OperatorRequests;
@@ -104,6 +107,11 @@ public final class DirectoryStores implements StoreFiles {
   @Override
   public RecordCache cache() {
     return new CaffeineCache(hosting.heapBytes() / 4);
+  }
+
+  @Override
+  public SearchFiles searchFiles() {
+    return new LuceneFiles(new DiskDirectories(directory.part("search")), hosting.heapBytes());
   }
 
   @Override

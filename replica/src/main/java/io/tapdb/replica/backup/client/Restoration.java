@@ -9,6 +9,7 @@ import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.Listings;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStore;
@@ -192,7 +193,8 @@ public final class Restoration {
         1,
         fault -> {
           throw new IllegalStateException(fault);
-        });
+        },
+        SearchIndexes.Setup.none());
   }
 
   private void replay(Engine engine) throws IOException {

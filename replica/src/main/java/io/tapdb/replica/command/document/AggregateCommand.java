@@ -116,7 +116,7 @@ public final class AggregateCommand extends Command {
     long batchSize = batchSize(arguments);
     if (WritingAggregation.isAsked(invocation.command())) {
 
-      writing.run(invocation, nodeStages.replace(request, invocation));
+      nodeStages.replace(request, invocation, replaced -> writing.run(invocation, replaced));
       return;
     }
     // checked only for its form: nothing is written
@@ -125,7 +125,14 @@ public final class AggregateCommand extends Command {
       streams.open(invocation, request, (int) Math.min(batchSize, Integer.MAX_VALUE));
       return;
     }
-    QueryCursor results = reads.aggregate(nodeStages.replace(request, invocation), invocation);
+    nodeStages.replace(
+        request,
+        invocation,
+        replaced -> reply(invocation, request, reads.aggregate(replaced, invocation), batchSize));
+  }
+
+  private void reply(
+      Invocation invocation, AggregateRequest request, QueryCursor results, long batchSize) {
     replies.first(
         invocation,
         request.namespace(),

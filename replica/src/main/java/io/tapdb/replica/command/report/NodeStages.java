@@ -11,8 +11,11 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.search.SearchListing;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Runs the stages that report on the node or on a collection. Each must be the first of its
@@ -26,17 +29,47 @@ public final class NodeStages {
   private final NodeReports node;
   private final CollectionReports collections;
   private final ShapeReport shapes;
+  private final SearchListing searchIndexes;
 
-  public NodeStages(NodeReports node, CollectionReports collections, ShapeReport shapes) {
+  public NodeStages(
+      NodeReports node,
+      CollectionReports collections,
+      ShapeReport shapes,
+      SearchListing searchIndexes) {
+    this.searchIndexes = searchIndexes;
     this.shapes = shapes;
     this.node = node;
     this.collections = collections;
   }
 
   /**
-   * The request with the results of such stages in their places, also in the pipelines of joins.
+   * Passes on the request with the results of such stages in their places, also in the pipelines of
+   * joins. That happens later if it begins with a report that other members contribute to.
    */
-  public AggregateRequest replace(AggregateRequest request, Invocation invocation) {
+  public void replace(
+      AggregateRequest request, Invocation invocation, Consumer<AggregateRequest> then) {
+    Value first = request.pipeline().doc().get("0");
+    String name = nameOf(first);
+    if (ReportStage.named(name) == ReportStage.SEARCH_INDEXES) {
+      ReportRequest report =
+          new ReportRequest(name, first.doc().get(name), request.namespace(), invocation);
+      searchIndexes.ofSet(
+          invocation,
+          report.collection(),
+          searchChoice(report),
+          rows -> then.accept(replaced(request, invocation, rows)));
+    } else {
+      then.accept(replaced(request, invocation, null));
+    }
+  }
+
+  private static Arguments searchChoice(ReportRequest request) {
+    return request.options(ErrorCode.FAILED_TO_PARSE.code(), SearchListing.FIELDS);
+  }
+
+  /** The rows of the first report are given, unless they are null. */
+  private AggregateRequest replaced(
+      AggregateRequest request, Invocation invocation, List<Doc> first) {
     if (!hasReport(request.pipeline(), invocation.operation().meter())) {
       return request;
     }
@@ -46,7 +79,7 @@ public final class NodeStages {
         .grow((long) COPIES * request.pipeline().length(), "a pipeline with reports");
     Namespace source = request.namespace();
     DocWriter pipeline = DocWriter.array();
-    new Replacement(invocation, pipeline).stages(source, request.pipeline());
+    new Replacement(invocation, pipeline, first).stages(source, request.pipeline());
     return new AggregateRequest(
         beginsWithReport(request.pipeline()) ? nowhere(source) : source,
         pipeline.buildArray(),
@@ -62,6 +95,7 @@ public final class NodeStages {
       case INDEX_STATS -> collections.indexStats(request);
       case CLUSTER_CATALOG -> node.catalog(request);
       case LOCAL_SESSIONS -> node.localSessions(request);
+      case SEARCH_INDEXES -> searchIndexes.here(request.collection(), searchChoice(request));
       case SESSIONS -> node.allSessions(request);
       case PLAN_CACHE_STATS -> collections.planCacheStats(request);
       case QUERY_SETTINGS -> node.querySettings(request);
@@ -118,8 +152,10 @@ public final class NodeStages {
   private final class Replacement {
     private final Invocation invocation;
     private final DocWriter into;
+    private List<Doc> known;
 
-    Replacement(Invocation invocation, DocWriter into) {
+    Replacement(Invocation invocation, DocWriter into, List<Doc> known) {
+      this.known = known;
       this.invocation = invocation;
       this.into = into;
     }
@@ -163,7 +199,8 @@ public final class NodeStages {
             request.stage() + " cannot run within a multi-document transaction.");
       }
       invocation.operation().checkForInterrupt();
-      List<Doc> rows = rows(request);
+      List<Doc> rows = known == null ? rows(request) : known;
+      known = null;
       long bytes = rows.stream().mapToLong(Doc::length).sum();
       invocation.operation().memory().grow(COPIES * bytes, "the results of " + request.stage());
       into.addOpen().open("$documents").putDocs("$literal", rows).close().close();

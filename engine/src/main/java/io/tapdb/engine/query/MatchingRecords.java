@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.query;
+
+import io.tapdb.document.aggregate.Pipeline;
+import io.tapdb.document.aggregate.PushedDownFind;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.filter.Filter;
+import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.Row;
+import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.request.FindRequest;
+import java.util.Arrays;
+
+/** Finds the records that pass the filter of a search, with the plan that a find would have. */
+final class MatchingRecords {
+  private MatchingRecords() {}
+
+  /** See {@link SearchScope#matching}; it closes the reader. */
+  static long[] of(SearchRows.Setting setting, Filter filter, Reader reader, int most) {
+    reader.operation(setting.operation());
+    FindRequest request =
+        FindRequest.of(setting.request().namespace(), Doc.EMPTY, setting.request().options());
+    ParsedQuery query =
+        ParsedQuery.of(
+            request, new PushedDownFind(filter, null, 0, 0, new Dependencies(), Pipeline.EMPTY));
+    long[] found = {};
+    int count = 0;
+    Row row = new Row();
+    try (reader;
+        Stage stage = setting.queries().plans().toRun(query, reader).root().open(reader)) {
+      while (SearchExample.next(query, stage, row, reader.operation())) {
+        if (count == most) {
+          return null;
+        }
+        if (count == found.length) {
+          found = Arrays.copyOf(found, Math.max(64, 2 * count));
+          reader.hold((long) Long.BYTES * (found.length - count));
+        }
+        found[count++] = row.recordId;
+      }
+      SearchExample.report(query, stage, reader.operation());
+    }
+    Arrays.sort(found, 0, count);
+    return Arrays.copyOf(found, count);
+  }
+}

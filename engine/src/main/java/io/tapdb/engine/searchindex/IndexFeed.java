@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.Snapshot;
+import io.tapdb.engine.store.Tables;
+import java.io.IOException;
+
+/**
+ * Puts the records of a collection into the files of one index, in short rounds, and hands the
+ * results to its {@link Overlay}. Used by one thread at a time; what others read is volatile.
+ */
+final class IndexFeed {
+  private static final int ROUND_RECORDS = 512;
+  private static final int ROUND_BYTES = 1 << 20;
+
+  private final Subject subject;
+  private final IndexFiles files;
+  private final Overlay overlay;
+  private final SearchCounts counts;
+  private volatile boolean open;
+
+  /** Of all that was put, of the last refresh, and of the last commit; null for nothing. */
+  private volatile Marks marks;
+
+  private Marks refreshed;
+  private volatile Marks committed;
+
+  /** Later records need no fill, as they have rows; 0 until it is known. */
+  private volatile long fillEnd;
+
+  private volatile long skipped;
+  private long untrimmedRows;
+
+  IndexFeed(Subject subject, IndexFiles files, Overlay overlay) {
+    this.subject = subject;
+    this.files = files;
+    this.overlay = overlay;
+    this.counts = subject.shared().counts();
+  }
+
+  /** Goes on from the last commit, unless that has been done. */
+  void open() throws IOException {
+    if (open) {
+      return;
+    }
+    Doc note = files.open();
+    Marks found = note.isEmpty() ? null : Marks.in(note);
+    if (found != null && found.newest() > subject.shared().store().published().timestamp()) {
+      throw new IndexFiles.Damaged("its files are newer than the data", null);
+    }
+    marks = found;
+    committed = found;
+    refreshed = null;
+    fillEnd = 0;
+    open = true;
+    if (isBuilt()) {
+      refresh();
+    }
+  }
+
+  boolean hasOpened() {
+    return open;
+  }
+
+  void close() {
+    open = false;
+    files.close();
+  }
+
+  /** Deletes the files, so that the next round begins a build. */
+  void discard() throws IOException {
+    close();
+    marks = null;
+    committed = null;
+    overlay.replace(null, null);
+    subject.shared().files().delete(subject.name());
+  }
+
+  /**
+   * Indexes the next records.
+   *
+   * @param wanted how far to go; it goes no further than the data are stable
+   * @return whether there may be more to do up to there
+   */
+  boolean round(long wanted, Operation operation) throws IOException {
+    long reachable = Math.min(wanted, subject.shared().stable());
+    long at = marks == null ? reachable : Math.max(reachable, marks.newest());
+    if (at < subject.index().since() || (isBuilt() && !isBehind(reachable))) {
+      return false;
+    }
+    try (Snapshot snapshot = subject.shared().store().openNear(at)) {
+      if (subject.present() == null) {
+        return false;
+      }
+      long now = snapshot.timestamp();
+      marks =
+          marks == null ? new Marks(now, now, 0) : new Marks(marks.complete(), now, marks.filled());
+      if (marks.isBuilt()) {
+        follow(snapshot, operation);
+      } else {
+        fill(snapshot, operation);
+      }
+    }
+    return !isBuilt() || isBehind(reachable);
+  }
+
+  /** Whether a change up to that timestamp may be missing. */
+  boolean isBehind(long timestamp) {
+    Marks now = marks;
+    return now == null || now.complete() < Math.min(timestamp, subject.totals().changed());
+  }
+
+  private void fill(Snapshot snapshot, Operation operation) throws IOException {
+    fillEnd = fillEnd == 0 ? subject.totals().lastRecordId() : fillEnd;
+    long reached = marks.filled();
+    try (EntryCursor records = subject.recordsAfter(snapshot, reached)) {
+      for (int count = 0, bytes = 0; count < ROUND_RECORDS && bytes < ROUND_BYTES; count++) {
+        if (!records.next() || Tables.recordId(records.key()) > fillEnd) {
+          reached = Marks.BUILT;
+          break;
+        }
+        reached = Tables.recordId(records.key());
+        Doc record = new Doc(records.value());
+        put(reached, record, operation);
+        bytes += record.length();
+      }
+    }
+    marks = new Marks(marks.complete(), marks.newest(), reached);
+    if (marks.isBuilt()) {
+      refresh();
+      subject.report(SearchEvents.Kind.BUILT, "");
+    }
+  }
+
+  private void follow(Snapshot snapshot, Operation operation) throws IOException {
+    ChangeRows changes = subject.changes(marks.complete(), snapshot.timestamp(), ROUND_RECORDS);
+    if (changes == null) {
+      throw new IndexFiles.Damaged("the changes since its last commit are no longer known", null);
+    }
+    for (long recordId : changes.records()) {
+      put(recordId, subject.record(snapshot, recordId), operation);
+    }
+    untrimmedRows += changes.rows();
+    marks = new Marks(changes.upTo(), marks.newest(), Marks.BUILT);
+  }
+
+  private void put(long recordId, Doc record, Operation operation) throws IOException {
+    operation.checkForInterrupt();
+    String refusal = files.put(recordId, record);
+    counts.recordsIndexed.increment();
+    if (refusal != null) {
+      counts.recordsSkipped.increment();
+      skipped = skipped + 1;
+      if (skipped == 1) {
+        subject.report(SearchEvents.Kind.SKIPPED, refusal);
+      }
+    }
+  }
+
+  /** Frees the buffers, and shows queries what has been put or merged. */
+  void refresh() throws IOException {
+    if (marks == null || (marks.equals(refreshed) && !files.hasMerged())) {
+      return;
+    }
+    Searchable state = files.refresh();
+    refreshed = marks;
+    if (marks.isBuilt()) {
+      overlay.replace(state, marks);
+    } else {
+      state.release();
+    }
+  }
+
+  void commit() throws IOException {
+    if (open && marks != null && files.isWriting()) {
+      files.commit(marks.note(subject.index()));
+      committed = marks;
+    }
+  }
+
+  /** The rows that were read since the last call, if there are so many; otherwise 0. */
+  long takeRows(int atLeast) {
+    long taken = untrimmedRows >= atLeast ? untrimmedRows : 0;
+    untrimmedRows -= taken;
+    return taken;
+  }
+
+  boolean isBuilt() {
+    Marks now = marks;
+    return now != null && now.isBuilt();
+  }
+
+  /** The timestamp up to which the files need no rows, even after a crash. */
+  long durable() {
+    Marks last = committed;
+    return last == null ? 0 : last.complete();
+  }
+
+  /** How much of the first build is done, from 0 to 1. */
+  double progress() {
+    Marks now = marks;
+    return now == null ? 0 : Math.min(1, (double) now.filled() / Math.max(1, fillEnd));
+  }
+
+  /** The seconds between the oldest change that the files lack and the newest entry. */
+  long lagSeconds() {
+    Marks now = marks;
+    if (now == null || !now.isBuilt()) {
+      return 0;
+    }
+    long newest = subject.shared().store().published().timestamp();
+    ChangeRows first = subject.changes(now.complete(), newest, 1);
+    return first == null || first.rows() == 0
+        ? 0
+        : (newest >>> Integer.SIZE) - (first.upTo() >>> Integer.SIZE);
+  }
+
+  long skipped() {
+    return skipped;
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.bson.Doc;
+import java.io.IOException;
+
+/**
+ * The files of one search index. Methods that may throw an {@link IOException} are called by one
+ * thread at a time; after one, only {@link #close} and then {@link #open} are.
+ */
+public interface IndexFiles {
+  /** The files cannot be used, however often that is tried. */
+  final class Damaged extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public Damaged(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** A state without any records. */
+  Searchable empty();
+
+  /**
+   * Goes on from the last commit.
+   *
+   * @return its note; empty if there is none
+   */
+  Doc open() throws IOException;
+
+  /**
+   * Replaces a record.
+   *
+   * @param record null if it was deleted
+   * @return why the record is left out of the index; usually null
+   */
+  String put(long recordId, Doc record) throws IOException;
+
+  /** The state with all that was put; the caller releases it. */
+  Searchable refresh() throws IOException;
+
+  /** Whether a merge has ended since the last {@link #refresh}. */
+  boolean hasMerged() throws IOException;
+
+  /** Makes all that was put durable, together with a note. */
+  void commit(Doc note) throws IOException;
+
+  /** Begins to merge the segments into as few as possible, in the background. */
+  void mergeFully() throws IOException;
+
+  /** Whether merges run or wait. */
+  boolean isMerging();
+
+  /** Whether it holds what writing needs, which {@link #rest} frees. */
+  boolean isWriting();
+
+  /** Frees what only writing needs, after a commit and a refresh. */
+  void rest() throws IOException;
+
+  /** What it takes of the heap until the next {@link #refresh}. */
+  long bufferBytes();
+
+  /** About what its merges take of the heap. */
+  long mergeBytes();
+
+  /** Forgets what was not committed. States stay usable until they are released. */
+  void close();
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.Operation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * The background work on all search indexes of a member: it gives each its turn, and keeps their
+ * writers within one budget. Used by one thread at a time, but for {@link #trim}.
+ */
+final class Indexer {
+  private record Trim(int table, long upTo) {}
+
+  private final Shared shared;
+  private final LocalIndexes indexes;
+  private final Queue<Trim> trims = new ConcurrentLinkedQueue<>();
+  private volatile long writerBytes;
+
+  Indexer(Shared shared, LocalIndexes indexes) {
+    this.shared = shared;
+    this.indexes = indexes;
+  }
+
+  /** Gives each index one turn; returns whether there is more to do at once. */
+  boolean pass(long nowMillis, Operation operation) {
+    indexes.follow();
+    List<LocalIndex> writing = new ArrayList<>();
+    indexes.all().stream().filter(index -> index.files().isWriting()).forEach(writing::add);
+    long oldestSnapshot = shared.store().oldestTimestamp();
+    boolean more = false;
+    for (LocalIndex index : indexes.all()) {
+      boolean wasWriting = index.files().isWriting();
+      boolean isShort = wasWriting && bufferBytes(writing) > shared.settings().heapBytes();
+      more |= index.step(nowMillis, isShort, operation);
+      if (!wasWriting && index.files().isWriting()) {
+        writing.add(index);
+        limit(writing);
+      }
+      noteTrimmable(index, oldestSnapshot);
+    }
+    writerBytes =
+        bufferBytes(writing) + writing.stream().mapToLong(each -> each.files().mergeBytes()).sum();
+    return more;
+  }
+
+  private static long bufferBytes(List<LocalIndex> writing) {
+    return writing.stream().mapToLong(index -> index.files().bufferBytes()).sum();
+  }
+
+  /** Closes the writers that were used least recently. */
+  private void limit(List<LocalIndex> writing) {
+    Comparator<LocalIndex> byUse = Comparator.comparingLong(LocalIndex::fedAt);
+    List<LocalIndex> candidates = new ArrayList<>(writing);
+    while (writing.size() > shared.settings().writers() && !candidates.isEmpty()) {
+      LocalIndex oldest = Collections.min(candidates, byUse);
+      candidates.remove(oldest);
+      oldest.yieldWriter();
+      writing.removeIf(index -> !index.files().isWriting());
+    }
+  }
+
+  /** Two versions of an index share their rows, so those stay until only one is left. */
+  private void noteTrimmable(LocalIndex index, long oldestSnapshot) {
+    Subject subject = index.subject();
+    if (index.isTrimmable(oldestSnapshot)
+        && indexes.versions(subject.collection(), subject.index()).size() == 1) {
+      trims.add(new Trim(subject.index().table(), index.takeTrimmable()));
+    }
+  }
+
+  /** Deletes rows that nobody needs any more; by the thread that maintains the store. */
+  void trim() throws IOException {
+    Trim next = trims.peek();
+    if (next != null && !shared.store().maintenance().keepsStore()) {
+      ChangeRows.trim(shared.store(), next.table(), next.upTo());
+      trims.remove();
+    }
+  }
+
+  /** What the writers took of the heap at the last pass. */
+  long writerBytes() {
+    return writerBytes;
+  }
+}

@@ -1,0 +1,372 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.search.syntax.SearchSyntax;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.store.Snapshot;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * One version of a search index on this member. It decides when its files are fed, refreshed,
+ * committed and merged, and what follows a failure. Thread-safe.
+ */
+final class LocalIndex {
+  /** So many rounds of one index come before the next index has its turn. */
+  private static final int ROUNDS_PER_STEP = 8;
+
+  private static final long RETRY_MILLIS = 5000;
+
+  /** An index counts as idle after so many refreshes without a change. */
+  private static final int IDLE_REFRESHES = 5;
+
+  private final Subject subject;
+  private final SearchSettings settings;
+  private final IndexFiles files;
+  private final Overlay overlay;
+  private final IndexFeed feed;
+
+  /** Guards the feed and the times. */
+  private final ReentrantLock lock = new ReentrantLock(true);
+
+  private long refreshedAt;
+  private long committedAt;
+  private long failedAt;
+  private long verifiedAt;
+  private boolean closed;
+  private volatile long fedAt;
+  private volatile boolean behind = true;
+
+  /** Whether queries are served before the first build ends, since the collection was small. */
+  private volatile boolean answersEarly;
+
+  private volatile boolean suspected;
+  private volatile boolean mergeWanted;
+  private volatile String failure;
+
+  /** The timestamp up to which rows should be trimmed; 0 if that is not worth it yet. */
+  private volatile long trimmable;
+
+  LocalIndex(Subject subject) {
+    SearchIndexEntry index = subject.index();
+    this.subject = subject;
+    this.settings = subject.shared().settings();
+    this.files =
+        subject
+            .shared()
+            .files()
+            .index(subject.name(), SearchSyntax.definition(index.type(), index.definition()));
+    this.overlay = new Overlay(subject);
+    this.feed = new IndexFeed(subject, files, overlay);
+    this.answersEarly = subject.isSmall();
+  }
+
+  /** Work on the files. */
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  /** Runs it on open files, under the lock. A failure costs the files at most. */
+  private void guarded(Work work) {
+    try {
+      if (!closed) {
+        feed.open();
+        work.run();
+      }
+    } catch (IndexFiles.Damaged damage) {
+      rebuild(damage.getMessage());
+    } catch (IOException failed) {
+      fail(failed);
+    }
+  }
+
+  private void fail(IOException failed) {
+    feed.close();
+    subject.shared().counts().failures.increment();
+    if (failure == null) {
+      subject.report(SearchEvents.Kind.FAILED, String.valueOf(failed.getMessage()));
+    }
+    failure = String.valueOf(failed.getMessage());
+  }
+
+  private void rebuild(String reason) {
+    subject.shared().counts().rebuilds.increment();
+    subject.report(SearchEvents.Kind.REBUILDING, reason);
+    answersEarly = subject.isSmall();
+    behind = true;
+    try {
+      feed.discard();
+    } catch (IOException failed) {
+      fail(failed);
+    }
+  }
+
+  /** Gives the files up because of a flaw. */
+  void damaged(String reason, Operation operation) {
+    Locks.take(lock, operation);
+    try {
+      if (!closed && feed.isBuilt()) {
+        rebuild(reason);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Does what is due, unless queries are at it.
+   *
+   * @param shortOfMemory whether the writers' buffers exceed their budget
+   * @return whether there is more to do at once
+   */
+  boolean step(long now, boolean shortOfMemory, Operation operation) {
+    if (suspected && isDue(verifiedAt, RETRY_MILLIS, now)) {
+      suspected = false;
+      verifiedAt = now;
+      var unused = verify(operation);
+    }
+    if (lock.hasQueuedThreads() || !lock.tryLock()) {
+      return false;
+    }
+    try {
+      if (failure != null && !isDue(failedAt, RETRY_MILLIS, now)) {
+        return false;
+      }
+      failedAt = now;
+      guarded(
+          () -> {
+            advance(now, shortOfMemory, operation);
+            tidy(now);
+            failure = null;
+          });
+      return behind && failure == null && !closed;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** A clock that was set back must not stop the work. */
+  private static boolean isDue(long last, long interval, long now) {
+    return Math.abs(now - last) >= interval;
+  }
+
+  private void advance(long now, boolean shortOfMemory, Operation operation) throws IOException {
+    boolean due = isDue(refreshedAt, settings.refreshMillis(), now);
+    boolean wasBehind = behind;
+    long stable = subject.shared().stable();
+    behind = false;
+    if ((due || wasBehind || !feed.isBuilt()) && (feed.isBehind(stable) || !feed.isBuilt())) {
+      committedAt = files.isWriting() ? committedAt : now;
+      boolean more = true;
+      for (int round = 0; more && round < ROUNDS_PER_STEP; round++) {
+        more = feed.round(stable, operation);
+      }
+      behind = more;
+      fedAt = now;
+    }
+    if (due || shortOfMemory || (wasBehind && !behind)) {
+      feed.refresh();
+      refreshedAt = now;
+    }
+  }
+
+  private void tidy(long now) throws IOException {
+    boolean idle = isDue(fedAt, IDLE_REFRESHES * settings.refreshMillis(), now);
+    if (feed.isBuilt() && mergeWanted) {
+      files.mergeFully();
+      mergeWanted = false;
+    }
+    if (idle && files.isWriting() && !files.isMerging()) {
+      rest();
+    } else if (files.isWriting() && isDue(committedAt, settings.commitMillis(), now)) {
+      commit();
+      committedAt = now;
+    }
+  }
+
+  private void commit() throws IOException {
+    feed.commit();
+    if (trimmable == 0 && feed.takeRows(settings.trimRows()) > 0) {
+      trimmable = feed.durable();
+    }
+  }
+
+  private void rest() throws IOException {
+    commit();
+    feed.refresh();
+    files.rest();
+  }
+
+  /** Closes its writer to make room for others, unless it is busy. */
+  void yieldWriter() {
+    if (!files.isMerging() && lock.tryLock()) {
+      try {
+        guarded(this::rest);
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  /** Whether it can serve a query; it reads the last commit first, if nobody has. */
+  boolean answers(Operation operation) {
+    if (!overlay.hasState() && !feed.hasOpened()) {
+      Locks.take(lock, operation);
+      try {
+        guarded(() -> {});
+      } finally {
+        lock.unlock();
+      }
+    }
+    return overlay.hasState() || answersEarly;
+  }
+
+  /**
+   * The state that a snapshot sees, to be released. A query that finds too many changes indexes
+   * them first. What is not stable yet, it holds by itself, as far as it has the memory.
+   */
+  Searchable at(Snapshot snapshot, Charge memory) throws IOException {
+    Searchable shared;
+    try (Snapshot committed = snapshot.duplicate().under(null)) {
+      shared = overlay.at(committed, files.empty(), true, memory);
+      if (shared == null) {
+        catchUp(committed.timestamp(), memory.operation());
+        if (!overlay.hasState() && !answersEarly) {
+          throw notBuilt();
+        }
+        shared = overlay.at(committed, files.empty(), false, memory);
+      }
+    }
+    try {
+      List<Long> own = snapshot.ownRecords(subject.collection().recordTable());
+      return overlay.with(shared, own, snapshot, memory);
+    } finally {
+      shared.release();
+    }
+  }
+
+  private void catchUp(long timestamp, Operation operation) {
+    subject.shared().counts().queriesThatIndexed.increment();
+    Locks.take(lock, operation);
+    try {
+      guarded(
+          () -> {
+            boolean more = feed.isBuilt() || answersEarly;
+            while (more) {
+              more = feed.round(timestamp, operation);
+            }
+            feed.refresh();
+          });
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  TapdbException notBuilt() {
+    return new TapdbException(
+        ErrorCode.UNKNOWN_ERROR,
+        subject
+            + " is being built on this member ("
+            + Math.round(100 * feed.progress())
+            + " %); $listSearchIndexes shows when it is queryable");
+  }
+
+  /** Checks the files against their checksums, and gives them up at a flaw; null if none. */
+  String verify(Operation operation) {
+    Searchable state = overlay.any();
+    if (state == null) {
+      return null;
+    }
+    try {
+      state.verify(operation);
+      return null;
+    } catch (IOException flaw) {
+      damaged(flaw.getMessage(), operation);
+      return String.valueOf(flaw.getMessage());
+    } finally {
+      state.release();
+    }
+  }
+
+  /** Has the files checked soon, because a query has failed. */
+  void suspect() {
+    suspected = true;
+  }
+
+  /** Has the segments merged as far as possible, until {@link #isMerging} is false. */
+  void compact() {
+    mergeWanted = feed.isBuilt();
+  }
+
+  boolean isMerging() {
+    return failure == null && ((mergeWanted && feed.isBuilt()) || files.isMerging());
+  }
+
+  /** Whether the files have all that is stable, or had at the last step. */
+  boolean hasCaughtUp() {
+    return feed.isBuilt() && !behind;
+  }
+
+  /** Whether enough rows can go that neither its files nor a snapshot needs. */
+  boolean isTrimmable(long oldestSnapshot) {
+    return trimmable != 0 && trimmable <= oldestSnapshot;
+  }
+
+  /** The timestamp up to which they can go. */
+  long takeTrimmable() {
+    long upTo = trimmable;
+    trimmable = 0;
+    return upTo;
+  }
+
+  Subject subject() {
+    return subject;
+  }
+
+  IndexFiles files() {
+    return files;
+  }
+
+  long fedAt() {
+    return fedAt;
+  }
+
+  VersionStatus status() {
+    Searchable state = overlay.any();
+    try {
+      return new VersionStatus(
+          subject.index(),
+          state != null || answersEarly,
+          failure,
+          feed.progress(),
+          feed.lagSeconds(),
+          feed.skipped(),
+          state == null ? 0 : state.diskBytes(),
+          state == null ? 0 : state.segments(),
+          isMerging());
+    } finally {
+      if (state != null) {
+        state.release();
+      }
+    }
+  }
+
+  /** Ends its use; with a commit if the files are to be used again. */
+  void close(boolean commits) {
+    lock.lock();
+    try {
+      if (commits && failure == null && files.isWriting()) {
+        guarded(feed::commit);
+      }
+      closed = true;
+      feed.close();
+      overlay.replace(null, null);
+    } finally {
+      lock.unlock();
+    }
+  }
+}

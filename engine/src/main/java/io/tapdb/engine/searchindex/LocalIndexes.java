@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.catalog.Trait;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * The versions of search indexes that this member has open. They follow the catalog: a version is
+ * opened when it is first needed, and its files go once nothing can bring it back. Thread-safe.
+ */
+final class LocalIndexes {
+  private final Shared shared;
+
+  /** By the names of their files, so the versions of an index are neighbours. */
+  private final ConcurrentNavigableMap<String, LocalIndex> open = new ConcurrentSkipListMap<>();
+
+  /** Files that the process has found, and that no version has claimed yet. */
+  private final NavigableSet<String> found = new TreeSet<>();
+
+  /** Names that are not in the catalog, each with a timestamp at which it was not. */
+  private final Map<String, Long> dropped = new TreeMap<>();
+
+  /** Definitions that this release refuses, by the names of their files, with the reason. */
+  private final Map<String, String> refused = new ConcurrentHashMap<>();
+
+  private volatile Catalog followed;
+  private volatile boolean hasLeftovers;
+
+  LocalIndexes(Shared shared) {
+    this.shared = shared;
+    try {
+      found.addAll(shared.files().names());
+    } catch (IOException unreadable) {
+      // each index meets and reports that by itself
+    }
+    hasLeftovers = !found.isEmpty();
+  }
+
+  /** Whether there are neither indexes nor files. */
+  boolean areNone() {
+    return !hasLeftovers
+        && open.isEmpty()
+        && shared.catalogs().newest().having(Trait.SEARCHED).isEmpty();
+  }
+
+  Collection<LocalIndex> all() {
+    return open.values();
+  }
+
+  /** The versions of an index, newest first; none if it has been dropped. */
+  List<LocalIndex> versions(CollectionEntry collection, SearchIndexEntry index) {
+    CollectionEntry now = shared.catalogs().newest().find(collection.uuid());
+    SearchIndexEntry newest = now == null ? null : now.searchIndexWithId(index.id());
+    if (newest == null || newest.table() != index.table()) {
+      return List.of();
+    }
+    Subject subject = new Subject(shared, now, newest);
+    if (!open.containsKey(subject.name())) {
+      add(subject);
+    }
+    return opened(Subject.prefix(now, newest));
+  }
+
+  private List<LocalIndex> opened(String prefix) {
+    List<LocalIndex> versions = new ArrayList<>(open.subMap(prefix, prefix + '~').values());
+    versions.sort(Comparator.comparingInt(each -> -each.subject().index().version()));
+    return versions;
+  }
+
+  /** Why the newest version of an index cannot be opened; null if it can. */
+  String refusal(CollectionEntry collection, SearchIndexEntry index) {
+    return refused.get(new Subject(shared, collection, index).name());
+  }
+
+  private synchronized void add(Subject subject) {
+    String prefix = Subject.prefix(subject.collection(), subject.index());
+    for (String name : List.copyOf(found.subSet(prefix, prefix + '~'))) {
+      if (!name.equals(subject.name())) {
+        addEarlier(subject.collection(), name);
+      }
+    }
+    addOne(subject);
+  }
+
+  /** Only its files know the definition of a version that a restart has found still in use. */
+  private void addEarlier(CollectionEntry collection, String name) {
+    try {
+      Doc note = shared.files().note(name);
+      if (!note.isEmpty() && Marks.in(note).isBuilt()) {
+        addOne(new Subject(shared, collection, Marks.indexIn(note)));
+      }
+    } catch (IOException unreadable) {
+      // it is deleted as a leftover
+    }
+  }
+
+  private void addOne(Subject subject) {
+    String name = subject.name();
+    if (!open.containsKey(name) && !refused.containsKey(name)) {
+      try {
+        open.put(name, new LocalIndex(subject));
+        found.remove(name);
+      } catch (TapdbException unknown) {
+        refused.put(name, unknown.getMessage());
+        subject.report(SearchEvents.Kind.FAILED, unknown.getMessage());
+      }
+    }
+  }
+
+  /** Opens what the catalog has gained and deletes what is no longer needed; by the indexer. */
+  void follow() {
+    Catalog catalog = shared.catalogs().newest();
+    if (!catalog.equals(followed)) {
+      for (CollectionEntry collection : catalog.having(Trait.SEARCHED)) {
+        collection.searchIndexes().forEach(index -> versions(collection, index));
+      }
+      noteDropped();
+      followed = catalog;
+    }
+    long stable = shared.stable();
+    List.copyOf(dropped.keySet()).stream()
+        .filter(name -> dropped.get(name) <= stable)
+        .forEach(this::delete);
+    for (LocalIndex index : open.values()) {
+      if (index.subject().index().version() > 0) {
+        retireBefore(index);
+      }
+    }
+    hasLeftovers = !dropped.isEmpty();
+  }
+
+  private synchronized void noteDropped() {
+    List<String> names = new ArrayList<>(found);
+    found.clear();
+    open.forEach(
+        (name, index) -> {
+          if (index.subject().present() == null) {
+            names.add(name);
+          }
+        });
+    // the entry of the newest catalog may be about to be published
+    long now =
+        Math.max(shared.store().published().timestamp(), shared.catalogs().newest().version());
+    names.forEach(name -> dropped.putIfAbsent(name, now));
+  }
+
+  /** Of earlier versions, only the newest that answers is needed, and only until this one does. */
+  private void retireBefore(LocalIndex index) {
+    Subject subject = index.subject();
+    if (subject.index().since() > shared.stable()) {
+      return;
+    }
+    for (LocalIndex earlier : opened(Subject.prefix(subject.collection(), subject.index()))) {
+      if (earlier.subject().index().version() < subject.index().version()
+          && (index.hasCaughtUp() || !earlier.answers(Operation.UNSTOPPABLE))) {
+        delete(earlier.subject().name());
+      }
+    }
+  }
+
+  private void delete(String name) {
+    LocalIndex index = open.remove(name);
+    if (index != null) {
+      index.close(false);
+    }
+    try {
+      shared.files().delete(name);
+      dropped.remove(name);
+    } catch (IOException failed) {
+      // the next pass tries again
+      dropped.put(name, 0L);
+    }
+  }
+
+  void close() {
+    open.values().forEach(index -> index.close(true));
+    open.clear();
+  }
+}

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.Snapshot;
+import io.tapdb.engine.store.Tables;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Makes the state of an index as of any snapshot, by laying the records that differ over the newest
+ * state. Thread-safe.
+ *
+ * <p>The result becomes the newest state, so the next query adds only what has changed since. That
+ * ends when the files have caught up and {@link #replace} it.
+ */
+final class Overlay {
+  private static final int CHUNK_RECORDS = 1024;
+  private static final int CHUNK_BYTES = 1 << 20;
+
+  private record State(Searchable searchable, Marks marks) {}
+
+  private final Subject subject;
+  private final SearchSettings settings;
+  private final AtomicLong sharedBytes;
+
+  /** Held while a state is made for all, so that queries do not repeat each other's work. */
+  private final ReentrantLock extending = new ReentrantLock();
+
+  /** Null while there is none. */
+  private State newest;
+
+  Overlay(Subject subject) {
+    this.subject = subject;
+    this.settings = subject.shared().settings();
+    this.sharedBytes = subject.shared().counts().overlayBytes;
+  }
+
+  /** Takes over a state as the newest; null for none. */
+  synchronized void replace(Searchable searchable, Marks marks) {
+    if (newest != null) {
+      sharedBytes.addAndGet(-newest.searchable().heapBytes());
+      newest.searchable().release();
+    }
+    newest = searchable == null ? null : new State(searchable, marks);
+    sharedBytes.addAndGet(searchable == null ? 0 : searchable.heapBytes());
+  }
+
+  synchronized boolean hasState() {
+    return newest != null;
+  }
+
+  private synchronized State retained() {
+    if (newest != null) {
+      newest.searchable().retain();
+    }
+    return newest;
+  }
+
+  /** The newest state, whatever its time, to be released; or null. */
+  Searchable any() {
+    State state = retained();
+    return state == null ? null : state.searchable();
+  }
+
+  /**
+   * The state as of a snapshot, to be released.
+   *
+   * @param empty stands in while the files have no state
+   * @param bounded whether to give up and return null rather than exceed the bounds of an overlay
+   * @param memory is charged for what no other query shares
+   */
+  Searchable at(Snapshot snapshot, Searchable empty, boolean bounded, Charge memory)
+      throws IOException {
+    State from = retained();
+    if (from != null) {
+      long same = Math.min(from.marks().complete(), snapshot.timestamp());
+      if (subject.totals().changed() <= same || !settings.masksChanges()) {
+        return from.searchable();
+      }
+      from.searchable().release();
+    }
+    Locks.take(extending, memory.operation());
+    try {
+      from = retained();
+      return extend(from, snapshot, empty, bounded, memory);
+    } finally {
+      extending.unlock();
+    }
+  }
+
+  private Searchable extend(
+      State from, Snapshot snapshot, Searchable empty, boolean bounded, Charge memory)
+      throws IOException {
+    Searchable below = from == null ? empty : from.searchable();
+    try {
+      List<Long> records =
+          from == null
+              ? all(snapshot, bounded)
+              : differing(from.marks(), snapshot.timestamp(), bounded);
+      if (records == null || (bounded && !fits(below, records.size()))) {
+        return null;
+      }
+      Searchable made = with(below, records, snapshot, memory);
+      if (share(from, made, snapshot.timestamp())) {
+        memory.part().resize(0);
+      }
+      return made;
+    } finally {
+      if (from != null) {
+        below.release();
+      }
+    }
+  }
+
+  private List<Long> all(Snapshot snapshot, boolean bounded) {
+    if (bounded && !subject.isSmall()) {
+      return null;
+    }
+    List<Long> ids = new ArrayList<>();
+    try (EntryCursor records = subject.recordsAfter(snapshot, 0)) {
+      while (records.next()) {
+        ids.add(Tables.recordId(records.key()));
+      }
+    }
+    return ids;
+  }
+
+  private List<Long> differing(Marks marks, long at, boolean bounded) {
+    long upTo = Math.max(marks.newest(), at);
+    int enough = bounded ? settings.overlayRecords() : Integer.MAX_VALUE;
+    ChangeRows changes = subject.changes(Math.min(marks.complete(), at), upTo, enough);
+    if (changes == null && !bounded) {
+      throw new TapdbException(
+          ErrorCode.SNAPSHOT_TOO_OLD, subject + " can no longer be read as of this snapshot");
+    }
+    return changes == null || changes.upTo() < upTo ? null : changes.records();
+  }
+
+  private boolean fits(Searchable below, int records) {
+    CollectionTotals totals = subject.totals();
+    long more = totals.bytes() / Math.max(1, totals.records()) * records;
+    return records == 0
+        || (settings.fits(records, below.heapBytes() + more)
+            && sharedBytes.get() + more <= settings.heapBytes());
+  }
+
+  /** Returns whether the state has become the newest. */
+  private synchronized boolean share(State from, Searchable made, long at) {
+    long more = made.heapBytes() - (from == null ? 0 : from.searchable().heapBytes());
+    boolean isNewer =
+        Objects.equals(newest, from) && (from == null || at >= from.marks().complete());
+    if (!isNewer || sharedBytes.get() + more > settings.heapBytes()) {
+      return false;
+    }
+    made.retain();
+    replace(made, Marks.at(at));
+    return true;
+  }
+
+  /** Another state, to be released, in which these records are as a snapshot has them. */
+  Searchable with(Searchable below, List<Long> records, Snapshot snapshot, Charge memory)
+      throws IOException {
+    Searchable made = below;
+    made.retain();
+    try {
+      for (int next = 0; next < records.size(); ) {
+        memory.operation().checkForInterrupt();
+        SortedMap<Long, Doc> chunk = new TreeMap<>();
+        long bytes = 0;
+        while (next < records.size() && bytes < CHUNK_BYTES && chunk.size() < CHUNK_RECORDS) {
+          Doc record = subject.record(snapshot, records.get(next));
+          chunk.put(records.get(next++), record);
+          bytes += record == null ? 0 : record.length();
+        }
+        Searchable before = made;
+        made = before.with(chunk);
+        before.release();
+        memory.part().add(Math.max(0, made.heapBytes() - before.heapBytes()));
+      }
+      made.retain();
+      return made;
+    } finally {
+      made.release();
+    }
+  }
+}

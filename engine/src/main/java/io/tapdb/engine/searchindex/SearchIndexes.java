@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.document.search.syntax.SearchSyntax;
+import io.tapdb.engine.catalog.CatalogHistory;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.catalog.Trait;
+import io.tapdb.engine.store.HistoryHold;
+import io.tapdb.engine.store.Snapshot;
+import io.tapdb.engine.store.VersionStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+/** The search indexes of one engine: for queries, the indexer and operators. Thread-safe. */
+public final class SearchIndexes implements AutoCloseable {
+  /** What a node gives each engine that it opens. */
+  public record Setup(
+      SearchFiles files, SearchSettings settings, SearchEvents events, SearchCounts counts) {
+    /** For an engine that only replays or restores data. */
+    public static Setup none() {
+      return new Setup(
+          SearchFiles.NONE, SearchSettings.ofHeap(0), SearchEvents.NONE, new SearchCounts());
+    }
+  }
+
+  private final Shared shared;
+  private final LocalIndexes indexes;
+  private final Indexer indexer;
+  private final DerivedValues derived = new DerivedValues();
+  private volatile boolean stopped;
+
+  public SearchIndexes(VersionStore store, CatalogHistory catalogs, Setup setup) {
+    this.shared =
+        new Shared(
+            store, catalogs, setup.files(), setup.settings(), setup.events(), setup.counts());
+    this.indexes = new LocalIndexes(shared);
+    this.indexer = new Indexer(shared, indexes);
+  }
+
+  /**
+   * Parses a definition as an index would.
+   *
+   * @throws TapdbException if it is wrong
+   */
+  public SearchDefinition check(String type, Doc definition) {
+    SearchDefinition parsed = SearchSyntax.definition(type, definition);
+    shared.files().index("trial", parsed).close();
+    return parsed;
+  }
+
+  /**
+   * An index with exactly the records of a snapshot. While a new version is built, it is the one
+   * before.
+   *
+   * @param collection as that snapshot has it
+   * @throws TapdbException if the index is in its first build, or has been dropped since
+   */
+  public OpenSearch open(
+      Snapshot snapshot, CollectionEntry collection, SearchIndexEntry index, Operation operation) {
+    shared.counts().queries.increment();
+    List<LocalIndex> versions = indexes.versions(collection, index);
+    for (LocalIndex version : versions) {
+      if (version.answers(operation)) {
+        OpenSearch opened = OpenSearch.of(version, snapshot, operation);
+        // after a drop no rows are put, so the state may lack changes
+        if (version.subject().present() != null) {
+          return opened;
+        }
+        opened.close();
+      }
+    }
+    Subject subject = new Subject(shared, collection, index);
+    if (subject.present() == null) {
+      throw new TapdbException(ErrorCode.QUERY_PLAN_KILLED, subject + " has been dropped");
+    }
+    throw versions.isEmpty()
+        ? new TapdbException(
+            ErrorCode.UNKNOWN_ERROR, subject + " has failed: " + indexes.refusal(collection, index))
+        : versions.getFirst().notBuilt();
+  }
+
+  /** See {@link SearchScope#derived}; the source is null if it does not exist. */
+  public <T> T derived(
+      Snapshot snapshot,
+      CollectionEntry source,
+      Object key,
+      Function<List<Doc>, T> derive,
+      Operation operation) {
+    return derived.of(snapshot, source, key, derive, operation);
+  }
+
+  /** Keeps a state readable for the later batches of a search; null if it is gone. */
+  public HistoryHold hold(long timestamp) {
+    return shared.store().holdAt(timestamp);
+  }
+
+  /** The state that a hold keeps, to be closed; null if it is gone all the same. */
+  public Snapshot reopen(HistoryHold hold) {
+    return shared.store().openAt(hold.timestamp());
+  }
+
+  /** Whether there is nothing for {@link #work} to do, now or later. */
+  public boolean areNone() {
+    return indexes.areNone();
+  }
+
+  /**
+   * Gives each index one turn of the indexer; by one thread at a time.
+   *
+   * @return whether there is more to do at once
+   */
+  public boolean work(long nowMillis) {
+    try {
+      return indexer.pass(nowMillis, this::checkRunning);
+    } catch (TapdbException ended) {
+      if (stopped) {
+        return false;
+      }
+      throw ended;
+    }
+  }
+
+  private void checkRunning() {
+    if (stopped) {
+      throw new TapdbException(ErrorCode.INTERRUPTED_AT_SHUTDOWN, "the data are being closed");
+    }
+  }
+
+  /** Deletes rows of changes that nobody needs; by the thread that maintains the store. */
+  public void trim() throws IOException {
+    indexer.trim();
+  }
+
+  /** The versions of an index on this member, newest first; none if it has been dropped. */
+  public List<VersionStatus> status(CollectionEntry collection, SearchIndexEntry index) {
+    List<VersionStatus> versions = new ArrayList<>();
+    indexes.versions(collection, index).forEach(version -> versions.add(version.status()));
+    String refusal = indexes.refusal(collection, index);
+    if (refusal != null) {
+      versions.addFirst(new VersionStatus(index, false, refusal, 0, 0, 0, 0, 0, false));
+    }
+    return versions;
+  }
+
+  /** The collections that have search indexes. */
+  public Collection<CollectionEntry> collections() {
+    return shared.catalogs().newest().having(Trait.SEARCHED);
+  }
+
+  /** What writers, shared overlays and synonyms take of the heap. */
+  public long heapBytes() {
+    return indexer.writerBytes() + shared.counts().overlayBytes.get() + derived.bytes();
+  }
+
+  /** Ends the work of the indexer soon, before the data are closed. */
+  public void stop() {
+    stopped = true;
+  }
+
+  /** Commits and closes the files; no query and no {@link #work} runs any more. */
+  @Override
+  public void close() {
+    indexes.close();
+  }
+}

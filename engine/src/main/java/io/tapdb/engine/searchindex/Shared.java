@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.engine.catalog.CatalogHistory;
+import io.tapdb.engine.store.VersionStore;
+
+/** What all search indexes of an engine share. */
+record Shared(
+    VersionStore store,
+    CatalogHistory catalogs,
+    SearchFiles files,
+    SearchSettings settings,
+    SearchEvents events,
+    SearchCounts counts) {
+  /** The newest timestamp that can be read, and never be rolled back. */
+  long stable() {
+    return Math.min(store.maintenance().stable().timestamp(), store.published().timestamp());
+  }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.command.search;
+
+import io.tapdb.document.Namespace;
+import io.tapdb.replica.command.Arguments;
+import io.tapdb.replica.command.Command;
+import io.tapdb.replica.command.CommandSpec;
+import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.command.RunsOn;
+import io.tapdb.replica.identity.Action;
+import java.util.Set;
+
+/** Tells a member that lists search indexes how they are on this one. */
+public final class SearchIndexStatesCommand extends Command {
+  private static final CommandSpec SPEC =
+      CommandSpec.of(
+              SearchListing.COMMAND,
+              "returns the states of search indexes on this member; internal")
+          .needs(Action.INTERNAL.onCluster())
+          .adminOnly()
+          .runsOn(RunsOn.READABLE_MEMBER)
+          .build();
+
+  private final SearchListing listing;
+
+  public SearchIndexStatesCommand(SearchListing listing) {
+    super(SPEC);
+    this.listing = listing;
+  }
+
+  @Override
+  public void run(Invocation invocation) {
+    String name =
+        Arguments.strict(invocation.command(), Set.of()).requiredString(SearchListing.COMMAND);
+    invocation.reply(listing.details(Namespace.parse(name)));
+  }
+}

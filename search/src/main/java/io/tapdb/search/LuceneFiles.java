@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.engine.searchindex.IndexFiles;
+import io.tapdb.engine.searchindex.SearchFiles;
+import io.tapdb.search.index.Directories;
+import io.tapdb.search.index.LuceneIndex;
+import java.io.IOException;
+import java.util.Set;
+
+/** The search indexes of a node, in Lucene. No class of Lucene is loaded before the first index. */
+public final class LuceneFiles implements SearchFiles {
+  private final Directories directories;
+  private final long heapBytes;
+
+  /**
+   * Keeps indexes in these directories.
+   *
+   * @param heapBytes the heap of the node, of which buffers and merges get a share
+   */
+  public LuceneFiles(Directories directories, long heapBytes) {
+    this.directories = directories;
+    this.heapBytes = heapBytes;
+  }
+
+  @Override
+  public IndexFiles index(String name, SearchDefinition definition) {
+    return new LuceneIndex(name, directories, definition, Schemas.of(definition), heapBytes);
+  }
+
+  @Override
+  public Set<String> names() throws IOException {
+    return directories.names();
+  }
+
+  @Override
+  public Doc note(String name) throws IOException {
+    return LuceneIndex.note(directories, name);
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    directories.delete(name);
+  }
+}

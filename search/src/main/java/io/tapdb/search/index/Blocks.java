@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.index;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.search.schema.IndexSchema;
+import io.tapdb.search.schema.RecordField;
+import io.tapdb.search.schema.WriterUse;
+import java.io.IOException;
+import java.util.List;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.document.NumericDocValuesField;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.util.StringHelper;
+
+/**
+ * Writes records as blocks of Lucene's documents, each with the id of its record and a hash of the
+ * fields that the index reads. By the hash, a write of other fields costs no indexing.
+ */
+record Blocks(SearchDefinition definition, IndexSchema schema) {
+  static final String HASH = "\0hash";
+
+  private static final int HASH_SEED = 0x7a9db;
+
+  /** Settings for a writer of this index. */
+  IndexWriterConfig config(WriterUse use) {
+    IndexWriterConfig config = new IndexWriterConfig(schema.analyzer());
+    config.setSimilarity(schema.similarity());
+    schema.configure(config, use);
+    // a refresh must not wait for merges, and a close must not commit
+    return config.setMaxFullFlushMergeWaitMillis(0).setCommitOnClose(false);
+  }
+
+  long hash(Doc record) {
+    DocWriter read = new DocWriter(record.length());
+    FieldCursor field = record.fields();
+    while (field.next()) {
+      if (definition.reads(field.name())) {
+        read.copy(field);
+      }
+    }
+    Doc fields = read.build();
+    return StringHelper.murmurhash3_x64_128(
+        fields.bytes(), fields.offset(), fields.length(), HASH_SEED)[0];
+  }
+
+  /**
+   * Writes a record.
+   *
+   * @param replaces whether the writer may have an earlier version
+   * @return why the record is left out; usually null
+   */
+  String write(IndexWriter writer, long recordId, Doc record, long hash, boolean replaces)
+      throws IOException {
+    String refusal = null;
+    try {
+      List<Document> block = schema.documents(record);
+      for (Document document : block) {
+        RecordField.addTo(document, recordId);
+        document.add(new NumericDocValuesField(HASH, hash));
+      }
+      if (!block.isEmpty()) {
+        writer.updateDocuments(replaces ? RecordField.term(recordId) : null, block);
+        return null;
+      }
+    } catch (RuntimeException | StackOverflowError refused) {
+      if (!writer.isOpen()) {
+        throw new IOException(refused);
+      }
+      refusal = "_id " + record.get("_id") + ": " + refused.getMessage();
+    }
+    if (replaces) {
+      writer.deleteDocuments(RecordField.term(recordId));
+    }
+    return refusal;
+  }
+}

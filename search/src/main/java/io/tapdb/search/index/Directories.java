@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.index;
+
+import java.io.IOException;
+import java.util.Set;
+import org.apache.lucene.index.MergeScheduler;
+import org.apache.lucene.store.Directory;
+
+/** Where the files of search indexes are, and who merges them. Thread-safe. */
+public interface Directories {
+  /** The directory of an index, which is created if it is missing. */
+  Directory open(String name) throws IOException;
+
+  boolean has(String name);
+
+  Set<String> names() throws IOException;
+
+  void delete(String name) throws IOException;
+
+  /** A scheduler for one writer. */
+  MergeScheduler scheduler();
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.index;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.lucene.index.MergeScheduler;
+import org.apache.lucene.index.SerialMergeScheduler;
+import org.apache.lucene.store.ByteBuffersDirectory;
+import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.FilterDirectory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexOutput;
+import org.apache.lucene.store.NoLockFactory;
+
+/**
+ * Directories on the heap, for simulations and tests. They outlive the nodes that open them, and
+ * whoever refreshes an index also merges it.
+ */
+public final class HeapDirectories implements Directories {
+  private final Map<String, Directory> directories = new TreeMap<>();
+  private volatile boolean full;
+
+  @Override
+  public synchronized Directory open(String name) {
+    Directory kept =
+        directories.computeIfAbsent(name, any -> new ByteBuffersDirectory(NoLockFactory.INSTANCE));
+    return new FilterDirectory(kept) {
+      @Override
+      public IndexOutput createOutput(String file, IOContext context) throws IOException {
+        if (full) {
+          throw new IOException("No space left on device");
+        }
+        return super.createOutput(file, context);
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  @Override
+  public synchronized boolean has(String name) {
+    return directories.containsKey(name);
+  }
+
+  @Override
+  public synchronized Set<String> names() {
+    return new TreeSet<>(directories.keySet());
+  }
+
+  @Override
+  public synchronized void delete(String name) {
+    directories.remove(name);
+  }
+
+  @Override
+  public MergeScheduler scheduler() {
+    return new SerialMergeScheduler();
+  }
+
+  /** Sets whether new files are refused, as by a full disk. */
+  public void full(boolean isFull) {
+    full = isFull;
+  }
+}
