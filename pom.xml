@@ -50,6 +50,7 @@
     <!-- libraries in main code -->
     <bson.version>5.15.0</bson.version>
     <big-math.version>2.3.2</big-math.version>
+    <commons-codec.version>1.19.0</commons-codec.version>
     <t-digest.version>3.3</t-digest.version>
     <!-- Indexes store what these two compute: see StoredTermsTest and StoredCellsTest before an upgrade. -->
     <lucene.version>10.6.0</lucene.version>
@@ -322,6 +323,11 @@
         <groupId>org.apache.lucene</groupId>
         <artifactId>lucene-queryparser</artifactId>
         <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.geometry</groupId>

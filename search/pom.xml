@@ -57,6 +57,10 @@
       <artifactId>lucene-queryparser</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-testkit</artifactId>
       <scope>test</scope>

@@ -6,6 +6,7 @@ import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.document.Document;
@@ -23,6 +24,12 @@ public interface IndexSchema extends AutoCloseable {
    * always has the same type of field. If this or Lucene throws, the record is left out.
    */
   List<Document> documents(Doc record);
+
+  /**
+   * Tells the names of the fields that an index has when it is opened, before any record is mapped.
+   * A schema that bounds its fields goes on from there.
+   */
+  default void opened(Collection<String> fieldNames) {}
 
   /** The analyzer for writing. */
   Analyzer analyzer();

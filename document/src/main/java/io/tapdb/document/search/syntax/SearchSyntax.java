@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search.syntax;
 
-import io.tapdb.document.ErrorCode;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.SearchQuery;
+import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.document.search.text.TextRequest;
 import io.tapdb.document.search.vector.VectorDefinition;
 import io.tapdb.document.search.vector.VectorQuery;
 
@@ -19,12 +19,12 @@ public final class SearchSyntax {
 
   /** Parses a definition of type {@code search}. */
   public static SearchDefinition textDefinition(Doc definition) {
-    throw new TapdbException(ErrorCode.NOT_IMPLEMENTED, "indexes of type search");
+    return TextDefinition.parse(definition);
   }
 
   /** Parses the argument of {@code $search}, or of {@code $searchMeta}, which returns no hits. */
   public static SearchQuery textQuery(Doc argument, boolean onlyMeta, ParseContext context) {
-    throw new TapdbException(ErrorCode.NOT_IMPLEMENTED, "$search");
+    return TextRequest.parse(argument, onlyMeta);
   }
 
   /** Parses a definition of either type. */

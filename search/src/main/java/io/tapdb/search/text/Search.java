@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.text;
+
+import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.text.Level;
+import io.tapdb.document.search.text.TextRequest;
+import io.tapdb.search.text.query.Fields;
+import io.tapdb.search.text.query.Translator;
+import org.apache.lucene.search.IndexSearcher;
+
+/** One request on one snapshot of an index. */
+record Search(
+    Translator.Index index, TextRequest request, IndexSearcher searcher, SearchScope scope) {
+  /** The level of its hits. */
+  Level level() {
+    return index.levels().at(request.scope());
+  }
+
+  /** The fields of that level, for the request that now continues the search. */
+  Fields fields() {
+    return new Fields(
+        index.definition(), level(), searcher.getIndexReader(), scope.operation().meter());
+  }
+
+  /** See {@link Translator#Translator}. */
+  Translator translator(String facet) {
+    return new Translator(index, searcher, scope, facet);
+  }
+}

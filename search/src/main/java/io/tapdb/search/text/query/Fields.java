@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.text.query;
+
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.WorkMeter;
+import io.tapdb.document.search.text.Indexed;
+import io.tapdb.document.search.text.Level;
+import io.tapdb.document.search.text.Mapping;
+import io.tapdb.document.search.text.SearchError;
+import io.tapdb.document.search.text.SearchPath;
+import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.search.text.field.DynamicPaths;
+import io.tapdb.search.text.field.LuceneField;
+import io.tapdb.search.text.field.Scale;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.lucene.index.FieldInfo;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.util.BytesRef;
+
+/** Finds the fields that the paths of a query stand for, in one level of one index. */
+public record Fields(TextDefinition definition, Level level, IndexReader reader, WorkMeter meter) {
+  /** A field of analyzed text. */
+  public record Text(LuceneField field, Indexed.Text type) {
+    public String name() {
+      return field.name();
+    }
+  }
+
+  /** A field of numbers or dates. */
+  public record Column(String name, Scale scale) {}
+
+  public Fields in(Level other) {
+    return new Fields(definition, other, reader, meter);
+  }
+
+  public String name(LuceneField.Kind kind, String path) {
+    return kind.at(level, path);
+  }
+
+  /** The types of a path; it fails if the index has left out values of that path. */
+  public List<Indexed> types(String path) {
+    meter.step();
+    List<Indexed> types = level.typesAt(path);
+    try {
+      Term mark = new Term(LuceneField.LEFT_OUT, LuceneField.mark(level.path(), path));
+      if (!types.isEmpty() && reader.docFreq(mark) > 0) {
+        throw leftOut(path);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return types;
+  }
+
+  public <T extends Indexed> T type(String path, Class<T> wanted) {
+    return Mapping.find(types(path), wanted);
+  }
+
+  private static TapdbException leftOut(String path) {
+    return SearchError.of(
+        "the index has left out \""
+            + path
+            + "\", because it has more than "
+            + DynamicPaths.MOST
+            + " dynamic fields: name the fields that you search in its definition");
+  }
+
+  public static TapdbException notIndexedAs(String path, String type) {
+    return SearchError.of("Path '" + path + "' needs to be indexed as " + type);
+  }
+
+  /** The paths of the index that one path of a query stands for. */
+  public Collection<String> expand(SearchPath path) {
+    if (!path.wildcard()) {
+      return List.of(path.name());
+    }
+    Set<String> paths = new TreeSet<>();
+    for (LeafReaderContext leaf : reader.leaves()) {
+      checkNoneLeftOut(leaf.reader(), path);
+      for (FieldInfo info : leaf.reader().getFieldInfos()) {
+        meter.pass(info.name.length());
+        LuceneField field = LuceneField.parse(info.name);
+        if (field != null && field.level().equals(level.path()) && path.matches(field.path())) {
+          paths.add(field.path());
+        }
+      }
+    }
+    return paths;
+  }
+
+  private void checkNoneLeftOut(LeafReader leaf, SearchPath wildcard) {
+    String prefix = LuceneField.mark(level.path(), "");
+    try {
+      TermsEnum marks = Terms.getTerms(leaf, LuceneField.LEFT_OUT).iterator();
+      for (BytesRef bytes = marks.next(); bytes != null; bytes = marks.next()) {
+        meter.pass(bytes.length);
+        String mark = bytes.utf8ToString();
+        if (mark.startsWith(prefix) && wildcard.matches(mark.substring(prefix.length()))) {
+          throw leftOut(mark.substring(prefix.length()));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The fields of analyzed text among those of some paths. */
+  public List<Text> texts(List<SearchPath> paths) {
+    List<Text> texts = new ArrayList<>();
+    for (SearchPath path : paths) {
+      for (String name : expand(path)) {
+        Indexed.Text type = type(name, Indexed.Text.class);
+        if (type != null && path.multi() != null) {
+          type = type.multi().get(path.multi());
+        }
+        if (type != null) {
+          LuceneField field =
+              new LuceneField(LuceneField.Kind.STRING, level.path(), name, path.multi());
+          texts.add(new Text(field, type));
+        } else if (path.multi() != null && !path.wildcard()) {
+          throw notIndexedAs(name, "string with the multi '" + path.multi() + "'");
+        }
+      }
+    }
+    return texts;
+  }
+
+  /** The field with the numbers or the dates of a path; null if those are not indexed. */
+  public Column column(String path, ValueKind kind) {
+    if (kind == ValueKind.DATE) {
+      return types(path).contains(new Indexed.Plain(kind))
+          ? new Column(name(LuceneField.Kind.DATE, path), Scale.DATES)
+          : null;
+    }
+    Indexed.Numeric type = type(path, Indexed.Numeric.class);
+    return type == null ? null : new Column(name(LuceneField.Kind.NUMBER, path), Scale.of(type));
+  }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.text.query;
+
+import io.tapdb.document.search.text.SearchError;
+import io.tapdb.search.text.analysis.Analysis;
+import java.util.regex.Pattern;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.RegexpQuery;
+import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.search.WildcardQuery;
+import org.apache.lucene.util.automaton.RegExp;
+
+/** Makes the queries for wildcards and regular expressions, and bounds their automata. */
+final class TermPatterns {
+  private static final int MAX_CHARS = 10_000;
+
+  /** Lucene bounds the work to make an automaton deterministic, but not the size of its start. */
+  private static final int MAX_STATES = 20_000;
+
+  private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N} ]*+");
+
+  private TermPatterns() {}
+
+  /** The text between the wildcards is normalized as the field's terms are. */
+  static Query wildcard(String field, String pattern, Analysis analysis) {
+    checkLength(pattern);
+    StringBuilder normalized = new StringBuilder();
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i <= pattern.length(); i++) {
+      if (i == pattern.length() || pattern.charAt(i) == '*' || pattern.charAt(i) == '?') {
+        if (!text.isEmpty()) {
+          normalized.append(escaped(analysis.normalized(text.toString())));
+          text.setLength(0);
+        }
+        normalized.append(pattern, i, Math.min(i + 1, pattern.length()));
+      } else {
+        boolean escapes = pattern.charAt(i) == '\\' && i + 1 < pattern.length();
+        text.append(pattern.charAt(escapes ? ++i : i));
+      }
+    }
+    return new WildcardQuery(new Term(field, normalized.toString()));
+  }
+
+  /** The wildcard pattern that matches just this text. */
+  static String escaped(String text) {
+    return text.replaceAll("[*?\\\\]", "\\\\$0");
+  }
+
+  static Query regex(String field, String pattern) {
+    Term term = new Term(field, pattern);
+    if (PLAIN.matcher(pattern).matches()) {
+      return new ConstantScoreQuery(new TermQuery(term));
+    }
+    checkLength(pattern);
+    try {
+      if (states(new RegExp(pattern)) <= MAX_STATES) {
+        return new RegexpQuery(term);
+      }
+    } catch (StackOverflowError tooDeep) {
+      throw SearchError.of("the regular expression is nested too deeply");
+    }
+    throw SearchError.of("the regular expression repeats too much");
+  }
+
+  private static void checkLength(String pattern) {
+    if (pattern.length() > MAX_CHARS) {
+      throw SearchError.of("a pattern has at most " + MAX_CHARS + " characters");
+    }
+  }
+
+  private static double states(RegExp part) {
+    if (part == null) {
+      return 0;
+    }
+    double first = states(part.exp1);
+    double second = states(part.exp2);
+    return switch (part.kind) {
+      case REGEXP_REPEAT_MIN -> first * (part.min + 1.0);
+      case REGEXP_REPEAT_MINMAX -> first * Math.max(1, part.max);
+      case REGEXP_INTERSECTION -> first * second;
+      case REGEXP_STRING -> part.s.length() + 1;
+      case REGEXP_INTERVAL -> part.digits + 32;
+      default -> first + second + 1;
+    };
+  }
+}

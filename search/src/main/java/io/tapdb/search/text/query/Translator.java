@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.text.query;
+
+import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.text.Level;
+import io.tapdb.document.search.text.Operator;
+import io.tapdb.document.search.text.SearchError;
+import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.search.text.analysis.Analyzers;
+import io.tapdb.search.vector.VectorFields;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.apache.lucene.queries.function.FunctionScoreQuery;
+import org.apache.lucene.search.BooleanClause;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.BoostQuery;
+import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.FuzzyTermsEnum;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.join.ScoreMode;
+import org.apache.lucene.search.join.ToChildBlockJoinQuery;
+import org.apache.lucene.search.join.ToParentBlockJoinQuery;
+import org.apache.lucene.util.automaton.TooComplexToDeterminizeException;
+
+/** Translates the operator of one request, and has the operators that combine others. */
+public final class Translator {
+  /** The parts of an index that outlast its queries. */
+  public record Index(
+      TextDefinition definition, Analyzers analyzers, Levels levels, VectorFields vectors) {}
+
+  private final Index index;
+  private final IndexSearcher searcher;
+  private final SearchScope scope;
+  private final String facet;
+  private final Translation translation;
+
+  /**
+   * A translator for one operator.
+   *
+   * @param facet the facet whose documents are wanted, or null for the hits
+   */
+  public Translator(Index index, IndexSearcher searcher, SearchScope scope, String facet) {
+    this.index = index;
+    this.searcher = searcher;
+    this.scope = scope;
+    this.facet = facet;
+    translation = new Translation(index.definition, index.analyzers, scope);
+  }
+
+  /** The query for the documents of a level, already rewritten for the searcher. */
+  public Query query(Operator operator, Fields fields) throws IOException {
+    try {
+      return searcher.rewrite(translate(operator, fields));
+    } catch (IndexSearcher.TooManyClauses tooMany) {
+      throw SearchError.of(
+          "the query has more than " + Operator.MAX_CLAUSES + " clauses (maxClauseCount)");
+    } catch (TooComplexToDeterminizeException | FuzzyTermsEnum.FuzzyTermsException tooComplex) {
+      throw SearchError.of("a pattern or a fuzzy term of the query is too complex");
+    } catch (IllegalArgumentException refused) {
+      throw SearchError.of("the query is invalid: " + refused.getMessage());
+    }
+  }
+
+  /** The queries for text among those that were made, without the negated ones. */
+  public List<Query> highlighted() {
+    return translation.highlighted();
+  }
+
+  private Query translate(Operator operator, Fields fields) {
+    WordQueries words = new WordQueries(fields, translation);
+    ValueQueries values = new ValueQueries(fields);
+    return switch (operator) {
+      case Operator.All unused -> all(fields);
+      case Operator.Text text -> words.text(text);
+      case Operator.Phrase phrase -> words.phrase(phrase);
+      case Operator.Autocomplete autocomplete -> words.autocomplete(autocomplete);
+      case Operator.TermPattern pattern -> words.pattern(pattern);
+      case Operator.QueryString text ->
+          QueryStrings.translate(text, words, translation, all(fields));
+      case Operator.MoreLikeThis like ->
+          translation.highlight(SimilarTexts.translate(like, fields, words));
+      case Operator.Spans spans ->
+          translation.highlight(
+              new SpanQueries(fields, words, translation).translate(spans.span()));
+      case Operator.In in -> values.in(in);
+      case Operator.Range range -> values.range(range);
+      case Operator.Exists exists -> values.exists(exists);
+      case Operator.Near near -> values.near(near);
+      case Operator.NearPlace near -> values.nearPlace(near);
+      case Operator.GeoWithin within -> values.geoWithin(within);
+      case Operator.GeoShape shape -> values.geoShape(shape);
+      case Operator.Compound compound -> compound(compound, fields);
+      case Operator.EmbeddedDocument embedded -> embedded(embedded, fields);
+      case Operator.HasAncestor ancestor -> hasAncestor(ancestor, fields);
+      case Operator.Vector vector -> nearest(vector, fields);
+      case Operator.Weighted weighted -> {
+        Query query = translate(weighted.operator(), fields);
+        yield new BoostQuery(
+            weighted.constant() ? new ConstantScoreQuery(query) : query, weighted.weight());
+      }
+      case Operator.Computed computed ->
+          new FunctionScoreQuery(
+              translate(computed.operator(), fields), Scores.of(computed.formula(), fields));
+      case Operator.NotAffecting part ->
+          isIgnored(part) ? all(fields) : translate(part.operator(), fields);
+    };
+  }
+
+  private Query all(Fields fields) {
+    return index.levels.all(fields.level());
+  }
+
+  private boolean isIgnored(Operator operator) {
+    return facet != null
+        && operator instanceof Operator.NotAffecting part
+        && part.facets().contains(facet);
+  }
+
+  private Query compound(Operator.Compound compound, Fields fields) {
+    BooleanQuery.Builder query = new BooleanQuery.Builder();
+    for (Operator clause : compound.must()) {
+      query.add(translate(clause, fields), BooleanClause.Occur.MUST);
+    }
+    for (Operator clause : compound.filter()) {
+      query.add(translate(clause, fields), BooleanClause.Occur.FILTER);
+    }
+    for (Operator clause : compound.should()) {
+      query.add(translate(clause, fields), BooleanClause.Occur.SHOULD);
+    }
+    for (Operator clause : compound.mustNot()) {
+      if (!isIgnored(clause)) {
+        query.add(
+            translation.hidden(() -> translate(clause, fields)), BooleanClause.Occur.MUST_NOT);
+      }
+    }
+    if (compound.must().isEmpty() && compound.filter().isEmpty() && compound.should().isEmpty()) {
+      query.add(all(fields), BooleanClause.Occur.FILTER);
+    }
+    return query.setMinimumNumberShouldMatch(compound.minimumShouldMatch()).build();
+  }
+
+  private Query embedded(Operator.EmbeddedDocument embedded, Fields fields) {
+    Level inner = index.levels.at(embedded.path());
+    if (!fields.level().holds(inner.path())) {
+      throw SearchError.of(
+          "the path of embeddedDocument must lie below \"" + fields.level().path() + '"');
+    }
+    return new ToParentBlockJoinQuery(
+        translate(embedded.operator(), fields.in(inner)),
+        index.levels.bits(fields.level()),
+        switch (embedded.aggregate()) {
+          case "maximum" -> ScoreMode.Max;
+          case "minimum" -> ScoreMode.Min;
+          case "mean" -> ScoreMode.Avg;
+          default -> ScoreMode.Total;
+        });
+  }
+
+  private Query hasAncestor(Operator.HasAncestor operator, Fields fields) {
+    Level outer = index.levels.at(operator.path());
+    if (fields.level().isRoot() || !outer.holds(fields.level().path())) {
+      throw SearchError.of(
+          "hasRoot and hasAncestor need a returnScope or an embeddedDocument below their path");
+    }
+    Query ancestors = translate(operator.operator(), fields.in(outer));
+    return Queries.filtered(
+        new ToChildBlockJoinQuery(ancestors, index.levels.bits(outer)), all(fields));
+  }
+
+  private Query nearest(Operator.Vector vector, Fields fields) {
+    if (!fields.level().isRoot()) {
+      throw SearchError.of("a search for vectors cannot have a returnScope");
+    }
+    Query filter = vector.filter() == null ? null : translate(vector.filter(), fields);
+    try {
+      return index.vectors.query(vector.nearest(), filter, searcher, scope);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

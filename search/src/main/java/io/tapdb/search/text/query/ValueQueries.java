@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.text.query;
+
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.search.text.Indexed;
+import io.tapdb.document.search.text.Mapping;
+import io.tapdb.document.search.text.Operator;
+import io.tapdb.document.search.text.SearchPath;
+import io.tapdb.document.search.text.Shape;
+import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.search.text.field.Geometries;
+import io.tapdb.search.text.field.Keys;
+import io.tapdb.search.text.field.LuceneField;
+import io.tapdb.search.text.field.Scale;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.apache.lucene.document.LatLonPoint;
+import org.apache.lucene.document.LatLonShape;
+import org.apache.lucene.document.LongField;
+import org.apache.lucene.document.ShapeField;
+import org.apache.lucene.geo.LatLonGeometry;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.queries.function.FunctionScoreQuery;
+import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.FieldExistsQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermInSetQuery;
+import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.BytesRef;
+
+/** Translates the operators that compare whole values. All but {@code near} score with one. */
+public final class ValueQueries {
+  private final Fields fields;
+
+  public ValueQueries(Fields fields) {
+    this.fields = fields;
+  }
+
+  /**
+   * The query of each path.
+   *
+   * @param query returns null for a path that lacks the right type
+   * @param needed that type if its lack is an error, and null if the path just matches nothing
+   */
+  private Query atPaths(List<SearchPath> paths, String needed, Function<String, Query> query) {
+    return Queries.anyOf(
+        paths,
+        path ->
+            Queries.anyOf(
+                fields.expand(path),
+                name -> {
+                  Query found = query.apply(name);
+                  if (found == null && needed != null && !path.wildcard()) {
+                    throw Fields.notIndexedAs(name, needed);
+                  }
+                  return found == null ? Queries.NONE : found;
+                }));
+  }
+
+  Query in(Operator.In in) {
+    if (in.values().isEmpty()) {
+      return Queries.NONE;
+    }
+    String needed = in.values().getFirst().isString() ? "token" : null;
+    return new ConstantScoreQuery(atPaths(in.paths(), needed, path -> anyValue(path, in.values())));
+  }
+
+  /** Matches any of some values of one kind; null if the path lacks a type for that kind. */
+  public Query anyValue(String path, List<Value> values) {
+    ValueKind kind = ValueKind.of(values.getFirst());
+    fields.meter().count(values.size() * 32L);
+    if (kind == ValueKind.NUMBER || kind == ValueKind.DATE) {
+      Fields.Column column = fields.column(path, kind);
+      if (column == null) {
+        return null;
+      }
+      Scale scale = column.scale();
+      long[] codes = values.stream().filter(scale::has).mapToLong(scale::encode).toArray();
+      return codes.length == 1
+          ? LongField.newExactQuery(column.name(), codes[0])
+          : LongField.newSetQuery(column.name(), codes);
+    }
+    Function<Value, BytesRef> keys = keys(path, kind);
+    if (keys == null) {
+      return null;
+    }
+    String field = fields.name(LuceneField.Kind.KEY, path);
+    return values.size() == 1
+        ? new TermQuery(new Term(field, keys.apply(values.getFirst())))
+        : new TermInSetQuery(field, values.stream().map(keys).toList());
+  }
+
+  private Function<Value, BytesRef> keys(String path, ValueKind kind) {
+    List<Indexed> types = fields.types(path);
+    if (kind == ValueKind.STRING) {
+      Indexed.Token token = Mapping.find(types, Indexed.Token.class);
+      return token == null ? null : value -> Keys.ofToken(value.string(), token);
+    }
+    boolean indexed =
+        kind == ValueKind.NULL ? !types.isEmpty() : types.contains(new Indexed.Plain(kind));
+    return indexed ? Keys::of : null;
+  }
+
+  /** As in MongoDB, a range of strings over a field of numbers is empty, and no error. */
+  Query range(Operator.Range range) {
+    String needed = anyBound(range.lower(), range.upper()).isString() ? "token" : null;
+    return new ConstantScoreQuery(
+        atPaths(
+            range.paths(),
+            needed,
+            path -> {
+              Query query = between(path, range.lower(), range.upper());
+              boolean ofNumbers =
+                  fields.level().names(path) && fields.type(path, Indexed.Numeric.class) != null;
+              return query == null && ofNumbers ? Queries.NONE : query;
+            }));
+  }
+
+  private static Value anyBound(Operator.Bound lower, Operator.Bound upper) {
+    return (lower == null ? upper : lower).value();
+  }
+
+  /** Matches a range with one or two bounds; null if the path lacks a type for them. */
+  public Query between(String path, Operator.Bound lower, Operator.Bound upper) {
+    Value sample = anyBound(lower, upper);
+    ValueKind kind = ValueKind.of(sample);
+    if (kind == ValueKind.NUMBER || kind == ValueKind.DATE) {
+      Fields.Column column = fields.column(path, kind);
+      if (column == null) {
+        return null;
+      }
+      Long from = column.scale().from(lower);
+      Long to = column.scale().to(upper);
+      return from == null || to == null || from > to
+          ? Queries.NONE
+          : LongField.newRangeQuery(column.name(), from, to);
+    }
+    Function<Value, BytesRef> keys =
+        kind == ValueKind.STRING || kind == ValueKind.OBJECT_ID ? keys(path, kind) : null;
+    if (keys == null) {
+      return null;
+    }
+    return new KeyRange(
+        fields.name(LuceneField.Kind.KEY, path),
+        lower == null ? Keys.beforeKind(keys.apply(sample)) : keys.apply(lower.value()),
+        upper == null ? Keys.afterKind(keys.apply(sample)) : keys.apply(upper.value()),
+        lower != null && lower.inclusive(),
+        upper != null && upper.inclusive());
+  }
+
+  Query exists(Operator.Exists exists) {
+    String mark = LuceneField.mark(fields.level().path(), exists.path());
+    return new ConstantScoreQuery(new TermQuery(new Term(LuceneField.PRESENT, mark)));
+  }
+
+  Query near(Operator.Near near) {
+    return atPaths(
+        near.paths(),
+        null,
+        path -> {
+          Fields.Column column = fields.column(path, ValueKind.of(near.origin()));
+          if (column == null) {
+            return null;
+          }
+          Value origin = near.origin();
+          double at = origin.isNumber() ? Numbers.toDouble(origin) : (double) origin.int64();
+          return new FunctionScoreQuery(
+              new FieldExistsQuery(column.name()), Scores.closeness(column, at, near.pivot()));
+        });
+  }
+
+  Query nearPlace(Operator.NearPlace near) {
+    Shape.Spot origin = near.origin();
+    return atPoints(
+        near.paths(),
+        field ->
+            LatLonPoint.newDistanceFeatureQuery(
+                field, 1, origin.latitude(), origin.longitude(), near.pivot()));
+  }
+
+  Query geoWithin(Operator.GeoWithin within) {
+    LatLonGeometry[] area = Geometries.of(within.shape());
+    return atPoints(
+        within.paths(),
+        field -> LatLonPoint.newGeometryQuery(field, ShapeField.QueryRelation.INTERSECTS, area));
+  }
+
+  private Query atPoints(List<SearchPath> paths, Function<String, Query> query) {
+    return atPaths(
+        paths,
+        "geo",
+        path ->
+            fields.type(path, Indexed.Geo.class) == null
+                ? null
+                : query.apply(fields.name(LuceneField.Kind.POINT, path)));
+  }
+
+  Query geoShape(Operator.GeoShape shape) {
+    ShapeField.QueryRelation relation =
+        ShapeField.QueryRelation.valueOf(shape.relation().toUpperCase(Locale.ROOT));
+    LatLonGeometry[] geometries = Geometries.of(shape.shape());
+    return atPaths(
+        shape.paths(),
+        "geo with indexShapes: true",
+        path ->
+            fields.types(path).contains(new Indexed.Geo(true))
+                ? new ConstantScoreQuery(
+                    LatLonShape.newGeometryQuery(
+                        fields.name(LuceneField.Kind.SHAPE, path), relation, geometries))
+                : null);
+  }
+}

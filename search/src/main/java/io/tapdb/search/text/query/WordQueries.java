@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.text.query;
+
+import io.tapdb.document.search.text.AnalyzerNames;
+import io.tapdb.document.search.text.Indexed;
+import io.tapdb.document.search.text.Operator;
+import io.tapdb.document.search.text.SearchError;
+import io.tapdb.document.search.text.SearchPath;
+import io.tapdb.search.text.analysis.Analysis;
+import io.tapdb.search.text.analysis.Analyzers;
+import io.tapdb.search.text.analysis.AutocompleteGrams;
+import io.tapdb.search.text.analysis.Thesaurus;
+import io.tapdb.search.text.field.LuceneField;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.synonym.word2vec.TermAndBoost;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.BooleanClause;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.FuzzyQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.QueryBuilder;
+
+/** Translates the operators that look for words in analyzed text. */
+final class WordQueries {
+  /** A longer term must match exactly, because its automaton would be large. */
+  private static final int MAX_FUZZY_CHARS = 255;
+
+  private final Fields fields;
+  private final Translation translation;
+  private final Analyzers analyzers;
+
+  WordQueries(Fields fields, Translation translation) {
+    this.fields = fields;
+    this.translation = translation;
+    this.analyzers = translation.analyzers();
+  }
+
+  Analysis analysis(Fields.Text field) {
+    return analyzers.named(field.type().searchAnalyzer());
+  }
+
+  /** The query for each field of some paths. */
+  Query inFields(List<SearchPath> paths, Function<Fields.Text, Query> query) {
+    return Queries.anyOf(fields.texts(paths), query);
+  }
+
+  boolean isText(List<SearchPath> paths) {
+    return !fields.texts(paths).isEmpty();
+  }
+
+  private Query forEach(
+      List<SearchPath> paths, List<String> queries, BiFunction<Fields.Text, String, Query> query) {
+    return inFields(
+        paths,
+        field -> Queries.anyOf(queries, text -> translation.counted(query.apply(field, text))));
+  }
+
+  Query text(Operator.Text text) {
+    Thesaurus synonyms = translation.thesaurus(text.synonyms());
+    BooleanClause.Occur each = text.all() ? BooleanClause.Occur.MUST : BooleanClause.Occur.SHOULD;
+    return forEach(
+        text.paths(),
+        text.queries(),
+        (field, query) ->
+            new Builder(field, text.fuzzy()).words(tokens(field, query, synonyms), each));
+  }
+
+  Query phrase(Operator.Phrase phrase) {
+    Thesaurus synonyms = translation.thesaurus(phrase.synonyms());
+    return forEach(
+        phrase.paths(),
+        phrase.queries(),
+        (field, query) -> {
+          needPositions(field);
+          return new Builder(field, null).phrase(tokens(field, query, synonyms), phrase.slop());
+        });
+  }
+
+  private TokenStream tokens(Fields.Text field, String query, Thesaurus synonyms) {
+    fields.meter().count(query.length());
+    return synonyms == null ? analysis(field).ofQuery(query) : synonyms.ofQuery(query);
+  }
+
+  static void needPositions(Fields.Text field) {
+    if (field.type().detail() != Indexed.Detail.POSITIONS) {
+      throw Fields.notIndexedAs(field.field().path(), "string with positions in its indexOptions");
+    }
+  }
+
+  Query pattern(Operator.TermPattern operator) {
+    if (!operator.allowAnalyzed()) {
+      operator.paths().forEach(this::needKeywords);
+    }
+    return forEach(
+        operator.paths(),
+        operator.patterns(),
+        (field, pattern) -> {
+          fields.meter().count(pattern.length() * 256L);
+          return operator.regex()
+              ? TermPatterns.regex(field.name(), pattern)
+              : TermPatterns.wildcard(field.name(), pattern, analysis(field));
+        });
+  }
+
+  private void needKeywords(SearchPath path) {
+    List<String> names =
+        fields.texts(List.of(path)).stream().map(field -> field.type().analyzer()).toList();
+    if (names.isEmpty() && !path.wildcard()) {
+      names = List.of(fields.definition().searchAnalyzer());
+    }
+    if (!names.stream().allMatch(AnalyzerNames.KEYWORD::equals)) {
+      throw SearchError.of(
+          "Field "
+              + path.name()
+              + " is analyzed: index it as string with lucene.keyword, or set allowAnalyzedField");
+    }
+  }
+
+  Query autocomplete(Operator.Autocomplete operator) {
+    Indexed.Autocomplete type = fields.type(operator.path(), Indexed.Autocomplete.class);
+    if (type == null) {
+      throw Fields.notIndexedAs(operator.path(), "autocomplete");
+    }
+    String field = fields.name(LuceneField.Kind.AUTOCOMPLETE, operator.path());
+    Function<String, Query> gram =
+        text -> term(new Term(field, AutocompleteGrams.longest(text, type)), operator.fuzzy());
+    return Queries.anyOf(
+        operator.queries(),
+        query -> {
+          fields.meter().count(query.length());
+          List<String> words = analyzers.words(type).terms(query);
+          if (words.isEmpty()) {
+            return Queries.NONE;
+          }
+          // The words in sequence are one more gram, which makes such a hit score higher.
+          Set<String> wanted = new LinkedHashSet<>(operator.sequential() ? List.of() : words);
+          wanted.add(String.join(" ", words));
+          Query grams = translation.counted(Queries.anyOf(wanted, gram));
+          if (operator.sequential()) {
+            translation.highlight(Queries.anyOf(words, gram));
+          }
+          return withWholeWords(grams, operator.path(), query);
+        });
+  }
+
+  /** Whole words score higher than their beginnings, if the path is also indexed as a string. */
+  private Query withWholeWords(Query grams, String path, String query) {
+    Query whole =
+        text(new Operator.Text(List.of(SearchPath.of(path)), List.of(query), false, null, null));
+    return new BooleanQuery.Builder()
+        .add(grams, BooleanClause.Occur.MUST)
+        .add(whole, BooleanClause.Occur.SHOULD)
+        .build();
+  }
+
+  Query term(Term term, Operator.Fuzzy fuzzy) {
+    if (fuzzy == null || term.text().length() > MAX_FUZZY_CHARS) {
+      return new TermQuery(term);
+    }
+    translation.countFuzzy();
+    return new FuzzyQuery(
+        term, fuzzy.maxEdits(), fuzzy.prefixLength(), fuzzy.maxExpansions(), true);
+  }
+
+  /** Lucene's builder, which knows what graphs of tokens mean, for one field. */
+  private final class Builder extends QueryBuilder {
+    private final String field;
+    private final Operator.Fuzzy fuzzy;
+
+    Builder(Fields.Text field, Operator.Fuzzy fuzzy) {
+      super(null);
+      this.field = field.name();
+      this.fuzzy = fuzzy;
+      setAutoGenerateMultiTermSynonymsPhraseQuery(
+          fuzzy == null && field.type().detail() == Indexed.Detail.POSITIONS);
+    }
+
+    Query words(TokenStream tokens, BooleanClause.Occur each) {
+      return Objects.requireNonNullElse(
+          createFieldQuery(tokens, each, field, false, 0), Queries.NONE);
+    }
+
+    Query phrase(TokenStream tokens, int slop) {
+      return Objects.requireNonNullElse(
+          createFieldQuery(tokens, BooleanClause.Occur.MUST, field, true, slop), Queries.NONE);
+    }
+
+    @Override
+    protected Query newTermQuery(Term term, float boost) {
+      return term(term, fuzzy);
+    }
+
+    @Override
+    protected Query newSynonymQuery(String name, TermAndBoost[] terms) {
+      return fuzzy == null
+          ? super.newSynonymQuery(name, terms)
+          : Queries.anyOf(List.of(terms), each -> term(new Term(name, each.term()), fuzzy));
+    }
+  }
+}
