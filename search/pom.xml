@@ -16,7 +16,8 @@
   <properties>
     <may.touch.the.machine>false</may.touch.the.machine>
     <tests.at.once>${default.tier}</tests.at.once>
-    <test.jit/>
+    <!-- both compilers, and the vector instructions that nodes use -->
+    <test.jit>--add-modules=jdk.incubator.vector</test.jit>
   </properties>
 
   <dependencies>

@@ -149,6 +149,16 @@ node_flags() {
   return 0
 }
 
+# Lets Lucene compare vectors with the processor's vector instructions, in a node that starts with these arguments.
+# The JVM then prints a warning that cannot be turned off, so only a process that can gain gets the module.
+with_vector_instructions() {
+  [[ " $* " =~ \ (--help|-h|--version|-V)\  || ${TAPDB_JAVA_OPTS:-} =~ TieredStopAtLevel=[0-3] ]] && return
+  # a runtime without the module would refuse to start
+  [[ -r $java_home/release && $(<"$java_home/release") == *jdk.incubator.vector* ]] &&
+    flags+=(--add-modules=jdk.incubator.vector)
+  return 0
+}
+
 # Sets flags for backup and restore. Most runs end before the optimising compiler has paid for itself, so it gets only
 # what is very hot, and the ciphers of TLS, which are slow without it.
 backup_tool_flags() {

@@ -129,6 +129,7 @@ start_rehearsal() {
   local directory=$1 line tries=600
   class_path "$directory"
   node_flags
+  with_vector_instructions
   with_natives "$directory"
   TAPDB_MEMBERS='' "$java_home/bin/java" "${flags[@]}" -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$directory/recording/node" \
     -cp "$class_path" io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
@@ -317,6 +318,7 @@ run_command() {
       }
       with_small_young_generation
       with_shrinking_heap
+      with_vector_instructions "$@"
       with_natives "$current"
       with_archive node
       # the signal that rotates the log would end a JVM that has not yet installed its handler

@@ -64,8 +64,8 @@ stop_service() {
   kill "$service"
   wait "$service" || status=$?
   say "stopped with $status"
-  # of the JVM, which must not have any
-  grep ^WARNING /service.log || true
+  # of the JVM, which must have none but that of the vector instructions
+  grep ^WARNING /service.log | grep -v 'incubator modules: jdk.incubator.vector$' || true
 }
 
 count() { TAPDB_PASSWORD=secret tapdb shell "$uri&authSource=admin" -u admin --quiet --eval 'print("documents: " + db.stock.countDocuments())'; }

@@ -209,6 +209,22 @@ class LauncherFlagsTest {
     assertThat(run(script, Map.of("MALLOC_MMAP_THRESHOLD_", ""))).containsExactly("2097152");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "java.base jdk.incubator.vector, --port=1, -Xmx1g, true",
+    "java.base, --port=1, -Xmx1g, false",
+    "java.base jdk.incubator.vector, --port=1 --help, -Xmx1g, false",
+    "java.base jdk.incubator.vector, --port=1, -XX:TieredStopAtLevel=1, false"
+  })
+  void onlyANodeThatCanUseVectorInstructionsGetsThem(
+      String modules, String arguments, String options, boolean added) throws Exception {
+    Files.writeString(root.resolve("release"), "MODULES=\"" + modules + "\"\n");
+    String script =
+        "java_home=$root; flags=(-); with_vector_instructions " + arguments + "; echo ${flags[*]}";
+    assertThat(run(script, Map.of("TAPDB_JAVA_OPTS", options)))
+        .containsExactly(added ? "- --add-modules=jdk.incubator.vector" : "-");
+  }
+
   /** Except for the heap size, and the reaction when the heap is full. */
   @Test
   void testsRunWithTheFlagsOfNodes() throws Exception {

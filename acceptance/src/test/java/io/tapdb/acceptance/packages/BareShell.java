@@ -22,7 +22,9 @@ import java.util.regex.Pattern;
 final class BareShell implements AutoCloseable {
   /** What the JVM and the libraries print when something is wrong with the installation. */
   private static final Pattern TROUBLE =
-      Pattern.compile("NoClassDefFound|ClassNotFound|UnsatisfiedLink|SLF4J|(?m)^WARNING: |^\tat ");
+      Pattern.compile(
+          "NoClassDefFound|ClassNotFound|UnsatisfiedLink|SLF4J|(?m)^\tat "
+              + "|^WARNING: (?!Using incubator modules: jdk.incubator.vector$)");
 
   private static final Pattern READY =
       Pattern.compile("Waiting for connections.*\"port\": ?(\\d+)");

@@ -27,6 +27,7 @@ public final class LocalMember {
 
   private static final String LOCK_FILE = "tapdb.lock";
   private static final String ERRORS = "tapdb.err";
+  private static final String AT_EVERY_START = "WARNING: Using incubator modules";
   private static final String MAIN_CLASS = "io.tapdb.server.Main";
   private static final int NOT_YET_INITIALIZED = 94;
 
@@ -129,8 +130,12 @@ public final class LocalMember {
   /** Its standard error output since the last start, in one line. */
   String startupErrors() {
     try {
-      String said = Files.readString(directory.resolve(ERRORS)).strip();
-      return said.isEmpty() ? "its log is " + log() : said.lines().toList().getLast();
+      List<String> said =
+          Files.readString(directory.resolve(ERRORS))
+              .lines()
+              .filter(line -> !line.isBlank() && !line.startsWith(AT_EVERY_START))
+              .toList();
+      return said.isEmpty() ? "its log is " + log() : said.getLast();
     } catch (IOException unknown) {
       return "its log is " + log();
     }
