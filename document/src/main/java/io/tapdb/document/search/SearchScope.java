@@ -31,6 +31,11 @@ public interface SearchScope {
    */
   long[] matching(Filter filter, int most);
 
+  /** Whether {@link #matching} would use an index, and not read the whole collection. */
+  default boolean isIndexed(Filter filter) {
+    return false;
+  }
+
   /**
    * What a function makes of the documents of another collection of the database, such as a map of
    * synonyms. The result is kept until that collection changes. A missing collection is empty.

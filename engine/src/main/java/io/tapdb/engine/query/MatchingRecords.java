@@ -6,6 +6,8 @@ import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.engine.plan.CollectionScan;
+import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
@@ -19,11 +21,7 @@ final class MatchingRecords {
   /** See {@link SearchScope#matching}; it closes the reader. */
   static long[] of(SearchRows.Setting setting, Filter filter, Reader reader, int most) {
     reader.operation(setting.operation());
-    FindRequest request =
-        FindRequest.of(setting.request().namespace(), Doc.EMPTY, setting.request().options());
-    ParsedQuery query =
-        ParsedQuery.of(
-            request, new PushedDownFind(filter, null, 0, 0, new Dependencies(), Pipeline.EMPTY));
+    ParsedQuery query = query(setting, filter);
     long[] found = {};
     int count = 0;
     Row row = new Row();
@@ -43,5 +41,21 @@ final class MatchingRecords {
     }
     Arrays.sort(found, 0, count);
     return Arrays.copyOf(found, count);
+  }
+
+  /** See {@link SearchScope#isIndexed}; it closes the reader. */
+  static boolean useIndex(SearchRows.Setting setting, Filter filter, Reader reader) {
+    reader.operation(setting.operation());
+    try (reader) {
+      PlanNode plan = setting.queries().plans().toRun(query(setting, filter), reader).root();
+      return !(plan instanceof CollectionScan);
+    }
+  }
+
+  private static ParsedQuery query(SearchRows.Setting setting, Filter filter) {
+    FindRequest request =
+        FindRequest.of(setting.request().namespace(), Doc.EMPTY, setting.request().options());
+    return ParsedQuery.of(
+        request, new PushedDownFind(filter, null, 0, 0, new Dependencies(), Pipeline.EMPTY));
   }
 }

@@ -243,6 +243,11 @@ final class SearchRows implements Rows, SearchScope {
   }
 
   @Override
+  public boolean isIndexed(Filter filter) {
+    return MatchingRecords.useIndex(setting, filter, Reader.borrowed(view(), collection));
+  }
+
+  @Override
   public <T> T derived(String name, Object key, Function<List<Doc>, T> derive) {
     CollectionEntry source = view().find(new Namespace(collection.namespace().database(), name));
     return setting

@@ -19,13 +19,17 @@ import org.apache.lucene.search.IndexSearcher;
 /**
  * Finds the nearest records that pass any filters.
  *
- * <p>What the index cannot tell is first tested on the documents of the nearest vectors, which is
- * cheap if many pass. If too few do, the collection is asked for all that match, and only those are
- * searched. A record may have several vectors, so more are fetched until there are enough records.
+ * <p>What the search index cannot tell is left to an ordinary index if that finds few records.
+ * Otherwise it is tested on the documents of the nearest vectors, which is cheap if many pass. If
+ * too few do, the collection is asked for all that match, and only those are searched. A record may
+ * have several vectors, so more are fetched until there are enough records.
  */
 final class FilteredSearch implements AutoCloseable {
   /** Finding and testing one vector costs about as much as a scan takes for so many documents. */
   private static final int COST_OF_TEST = 64;
+
+  /** It costs so many times as much as finding a record in an index, and its vector here. */
+  private static final int TEST_TO_LOOKUP = 8;
 
   private final SegmentSearch search;
   private final Nearest nearest;
@@ -45,7 +49,9 @@ final class FilteredSearch implements AutoCloseable {
   }
 
   void require(Filter filter, Subject subject) throws IOException {
-    filters.add(SplitFilter.of(filter, subject));
+    // with more matches than this, enough are among the nearest vectors for testing to be cheaper
+    int few = (int) Math.sqrt((double) TEST_TO_LOOKUP * nearest.limit() * documents);
+    filters.add(SplitFilter.of(filter, subject).resolvedIfFew(few));
   }
 
   /** The nearest of some of Lucene's documents, of which several may belong to a record. */

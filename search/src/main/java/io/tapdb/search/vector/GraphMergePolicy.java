@@ -20,7 +20,7 @@ import org.apache.lucene.index.SegmentInfos;
  * segments are merged into the graphs that are up to {@link #GROWTH} times as large, instead of
  * with their equals, and the number of graphs is the logarithm of the size to that base.
  *
- * <p>One merge runs at a time, so the next takes what has arrived meanwhile.
+ * <p>One graph is built at a time, so the next merge takes what has arrived meanwhile.
  */
 final class GraphMergePolicy extends MergePolicy {
   /** Fewer documents are scanned about as fast as a graph is searched. */
@@ -108,10 +108,9 @@ final class GraphMergePolicy extends MergePolicy {
         choice.offer(segment);
       }
     }
-    if (choice.documents < MIN_GRAPH) {
-      return choice.segments.size() >= MAX_SMALL_SEGMENTS
-          ? choice.merge()
-          : findForcedDeletesMerges(infos, context);
+    if (choice.documents < MIN_GRAPH || isBusy(context)) {
+      MergeSpecification small = ofSmall(segments);
+      return small == null ? findForcedDeletesMerges(infos, context) : small;
     }
     for (Segment graph : graphs) {
       if (graph.live() <= GROWTH * choice.documents) {
@@ -119,6 +118,21 @@ final class GraphMergePolicy extends MergePolicy {
       }
     }
     return choice.merge();
+  }
+
+  /** Merges the smallest segments into one without a graph, if they are enough to be worth it. */
+  private MergeSpecification ofSmall(List<Segment> segments) {
+    Choice choice = new Choice();
+    for (Segment segment : segments) {
+      if (choice.documents + segment.live() < MIN_GRAPH) {
+        choice.offer(segment);
+      }
+    }
+    return choice.segments.size() >= MAX_SMALL_SEGMENTS ? choice.merge() : null;
+  }
+
+  private static boolean isBusy(MergeContext context) {
+    return !context.getMergingSegments().isEmpty();
   }
 
   @Override
@@ -131,7 +145,7 @@ final class GraphMergePolicy extends MergePolicy {
             .toList();
     Choice choice = new Choice();
     segments.stream().limit(Math.max(0, segments.size() - most + 1)).forEach(choice::offer);
-    return choice.segments.size() > 1 ? choice.merge() : null;
+    return choice.segments.size() > 1 && !isBusy(context) ? choice.merge() : null;
   }
 
   @Override
@@ -139,19 +153,19 @@ final class GraphMergePolicy extends MergePolicy {
       throws IOException {
     Choice choice = new Choice();
     available(infos, context).stream().filter(Segment::isWasteful).limit(1).forEach(choice::offer);
-    return choice.segments.isEmpty() ? null : choice.merge();
+    return choice.segments.isEmpty() || isBusy(context) ? null : choice.merge();
   }
 
-  /** The segments, from the smallest to the largest; none while a merge is under way. */
+  /** The segments that are in no merge, from the smallest to the largest. */
   private List<Segment> available(SegmentInfos infos, MergeContext context) throws IOException {
     List<Segment> segments = new ArrayList<>();
-    if (context.getMergingSegments().isEmpty()) {
-      for (SegmentCommitInfo commit : infos) {
+    for (SegmentCommitInfo commit : infos) {
+      if (!context.getMergingSegments().contains(commit)) {
         int live = commit.info.maxDoc() - context.numDeletesToMerge(commit);
         segments.add(new Segment(commit, live, size(commit, context)));
       }
-      segments.sort(Comparator.comparingInt(Segment::live));
     }
+    segments.sort(Comparator.comparingInt(Segment::live));
     return segments;
   }
 }

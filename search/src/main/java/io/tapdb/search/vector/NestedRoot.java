@@ -115,6 +115,11 @@ record NestedRoot(FieldPath path) {
     }
 
     @Override
+    public Selection readFew(Filter filter, int most) throws IOException {
+      return records.readFew(filter, most);
+    }
+
+    @Override
     public boolean matches(Filter filter, Neighbor neighbor) {
       return records.matches(filter, neighbor);
     }

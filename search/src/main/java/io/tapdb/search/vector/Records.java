@@ -23,6 +23,12 @@ record Records(FilterPaths paths, IndexSearcher searcher, SearchScope scope) imp
   }
 
   @Override
+  public Selection readFew(Filter filter, int most) throws IOException {
+    long[] ids = scope.isIndexed(filter) ? scope.matching(filter, most) : null;
+    return ids == null ? null : Selection.ofRecords(ids, searcher, scope.operation().meter());
+  }
+
+  @Override
   public boolean matches(Filter filter, Neighbor neighbor) {
     return filter.matches(scope.record(neighbor.recordId()));
   }

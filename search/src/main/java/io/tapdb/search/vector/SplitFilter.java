@@ -85,9 +85,16 @@ record SplitFilter(Subject subject, Selection indexed, Filter rest) {
 
   /** The same filter without a rest, for which it reads the collection. */
   SplitFilter resolved() throws IOException {
-    return hasRest()
-        ? new SplitFilter(
-            subject, Selection.allOf(List.of(indexed, subject.read(rest))), Always.TRUE)
-        : this;
+    return hasRest() ? withRestAs(subject.read(rest)) : this;
+  }
+
+  /** The same if an index of the collection finds at most so many records; otherwise this one. */
+  SplitFilter resolvedIfFew(int most) throws IOException {
+    Selection few = hasRest() ? subject.readFew(rest, most) : null;
+    return few == null ? this : withRestAs(few);
+  }
+
+  private SplitFilter withRestAs(Selection matching) {
+    return new SplitFilter(subject, Selection.allOf(List.of(indexed, matching)), Always.TRUE);
   }
 }

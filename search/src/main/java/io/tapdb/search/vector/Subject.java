@@ -13,6 +13,11 @@ interface Subject {
   /** The same for any filter, found by reading the collection. */
   Selection read(Filter filter) throws IOException;
 
+  /** The same if an index of the collection finds at most so many records; otherwise null. */
+  default Selection readFew(Filter filter, int most) throws IOException {
+    return null;
+  }
+
   /** Whether the subject of one document matches. */
   boolean matches(Filter filter, Neighbor neighbor) throws IOException;
 }

@@ -97,6 +97,9 @@ public final class VectorSchema implements IndexSchema {
     if (query.asks().contains(VectorQuery.Extra.STORED_SOURCE) && !definition.storesSource()) {
       throw VectorFields.mistake("returnStoredSource needs an index with a storedSource");
     }
+    if (query.asks().contains(VectorQuery.Extra.TRACE) && !scope.isExplained()) {
+      throw VectorFields.mistake("explainOptions is only for an explain");
+    }
     if (!definition.isNested(query.nearest().path())) {
       return fields.search(query, top.filters(), searcher, scope);
     }

@@ -4,7 +4,6 @@ package io.tapdb.document.search.vector;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.SearchDefinition;
 import java.util.LinkedHashMap;
@@ -12,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The definition of an index of the type {@code vectorSearch}.
@@ -106,7 +104,12 @@ public record VectorDefinition(
 
   @Override
   public boolean reads(String field) {
-    return Stream.concat(vectors.stream().map(VectorField::path), filterPaths.stream())
-        .anyMatch(path -> FieldPath.of(path).first().equals(field));
+    return vectors.stream().anyMatch(vector -> begins(vector.path(), field))
+        || filterPaths.stream().anyMatch(path -> begins(path, field));
+  }
+
+  private static boolean begins(String path, String field) {
+    return path.startsWith(field)
+        && (path.length() == field.length() || path.charAt(field.length()) == '.');
   }
 }
