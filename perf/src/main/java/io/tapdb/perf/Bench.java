@@ -10,6 +10,7 @@ import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
 import io.tapdb.perf.node.Leftovers;
+import io.tapdb.perf.search.SearchBenchmark;
 import io.tapdb.perf.series.SeriesBenchmark;
 import io.tapdb.perf.set.DistanceBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Option;
       TransactionBenchmark.class,
       StreamBenchmark.class,
       SeriesBenchmark.class,
+      SearchBenchmark.class,
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
       DistanceBenchmark.class,

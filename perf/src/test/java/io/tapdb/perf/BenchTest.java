@@ -96,6 +96,30 @@ class BenchTest {
   }
 
   @Test
+  void searchesAreMeasuredOnGeneratedData() throws IOException {
+    List<Document> findings =
+        run(
+            "search",
+            "--trial",
+            "--parts=vectors,text,text_writes,million",
+            "--documents=3000",
+            "--million=3000",
+            "--queries=10",
+            "--warm-up=0",
+            "--pairs=1",
+            "--seconds=0.05",
+            "--write-seconds=1");
+    assertThat(findings)
+        .allSatisfy(finding -> assertThat(finding.getDouble("value")).isPositive())
+        .extracting(finding -> finding.getString("name"))
+        .contains("texts: 1000 writes/s, a search", "3,000 vectors: until all are in graphs");
+    assertThat(findings)
+        .filteredOn(finding -> finding.getString("name").endsWith("recall@10"))
+        .hasSize(10)
+        .allSatisfy(finding -> assertThat(finding.getDouble("value")).isGreaterThan(0.9));
+  }
+
+  @Test
   void startupTellsTimeAndMemory() throws IOException {
     List<Document> findings = run("startup", "--runs=1", "--idle=0");
     assertThat(findings)
