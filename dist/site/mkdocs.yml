@@ -94,6 +94,7 @@ nav:
       - docs/reference/compatibility.md
       - docs/reference/commands.md
       - docs/reference/configuration.md
+      - docs/reference/vector-search.md
       - docs/reference/migrate.md
       - docs/reference/privileges.md
       - docs/reference/log-messages.md

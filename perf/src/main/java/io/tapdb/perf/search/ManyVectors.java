@@ -49,8 +49,9 @@ final class ManyVectors {
     figures.note(row + "until the last is found", OURS, (System.nanoTime() - from) / 1e9, "s");
     targets.condition(row + "the last is found at once", load.join(), "");
     long loaded = System.nanoTime();
-    watchUntil(() -> node.isAtRest(NAME) || System.nanoTime() - loaded > graphMinutes * 60e9);
-    if (node.isAtRest(NAME)) {
+    BooleanSupplier rest = node.rest(NAME);
+    watchUntil(() -> rest.getAsBoolean() || System.nanoTime() - loaded > graphMinutes * 60e9);
+    if (rest.getAsBoolean()) {
       figures.note(row + "until all are in graphs", OURS, (System.nanoTime() - from) / 1e9, "s");
     } else {
       targets.inconclusive(row + "graphs", "complete", "not within --graph-minutes");

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.bson.BsonDocument;
@@ -33,7 +35,6 @@ final class SearchNode implements AutoCloseable {
       BsonDocument.parse("{$project: {score: {$meta: 'score'}}}");
 
   private final ServerSet set;
-  private long busyAt;
 
   SearchNode(Path directory) throws IOException {
     set = ServerSet.start(Product.TAPDB, directory, 1, MEMORY_MEGABYTES);
@@ -66,24 +67,29 @@ final class SearchNode implements AutoCloseable {
         .get("mainIndex", Document.class);
   }
 
-  /** Whether the index has all records in its files, and all its graphs. */
-  boolean isAtRest(String name) {
-    Document state = state(name);
-    return state.getDouble("progress") == 1
-        && state.get("lagSeconds", Number.class).longValue() == 0
-        && !state.getBoolean("merging");
+  /** Tells whether the index has had all records in its files, and all its graphs, for a while. */
+  BooleanSupplier rest(String name) {
+    AtomicLong busyAt = new AtomicLong(System.nanoTime());
+    return () -> {
+      Document state = state(name);
+      if (state.getDouble("progress") < 1
+          || state.get("lagSeconds", Number.class).longValue() > 0
+          || state.getBoolean("merging")) {
+        busyAt.set(System.nanoTime());
+      }
+      return System.nanoTime() - busyAt.get() > REST_NANOS;
+    };
   }
 
   void awaitRest(String name) {
-    busyAt = System.nanoTime();
+    BooleanSupplier rest = rest(name);
     TestCluster.await(
         "the search index of " + name,
         LONGEST_BUILD,
         () -> {
           // asking more often would count as work of the build
-          LockSupport.parkNanos(REST_NANOS / 6);
-          busyAt = isAtRest(name) ? busyAt : System.nanoTime();
-          return System.nanoTime() - busyAt > REST_NANOS;
+          LockSupport.parkNanos(REST_NANOS / 3);
+          return rest.getAsBoolean();
         });
   }
 
