@@ -86,6 +86,7 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <tika.version>4.2.0</tika.version>
+    <gson.version>2.14.0</gson.version>
     <zstd-jni.version>1.6.0-1</zstd-jni.version>
     <snappy-java.version>1.1.10.12</snappy-java.version>
     <aws-sdk.version>2.61.7</aws-sdk.version>
@@ -328,6 +329,11 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.geometry</groupId>

@@ -37,6 +37,10 @@
       <artifactId>lucene-analysis-common</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.geometry</groupId>
       <artifactId>s2-geometry</artifactId>
     </dependency>

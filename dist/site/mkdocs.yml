@@ -58,6 +58,7 @@ nav:
       - docs/use/change-streams.md
       - docs/use/time-series.md
       - docs/use/text-search.md
+      - docs/use/fusion.md
       - docs/use/geospatial.md
       - docs/use/collation.md
       - docs/use/integrations.md

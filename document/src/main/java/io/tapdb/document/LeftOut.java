@@ -12,12 +12,18 @@ public final class LeftOut {
           ": this server runs no JavaScript; use aggregation expressions, in a filter with $expr";
       case "$listSampledQueries", "$shardedDataDistribution" ->
           ": it is for sharded clusters, and this server has no sharding";
-      case "$rankFusion" -> ": it combines results of a hosted search service; use $unionWith";
+      case "$rerank" -> ": it calls a hosted model; order the results in your program";
+      case "$listExtensions", "$listMqlEntities" -> ": it shows the internals of MongoDB";
       case "$listCatalog" -> ": use listCollections and listIndexes";
       case "$listCachedAndActiveUsers" -> ": use usersInfo and $currentOp";
       case "$operationMetrics" -> ": resources are not counted by database; use top";
 
-      case "encryptedFields" -> ": this server has no Queryable Encryption; decrypt such data";
+      case "encryptedFields",
+          "$encStrContains",
+          "$encStrEndsWith",
+          "$encStrNormalizedEq",
+          "$encStrStartsWith" ->
+          ": this server has no Queryable Encryption; decrypt such data";
       case "geoHaystack" -> ": MongoDB 5.0 has removed it too; use a 2d index";
       default -> "";
     };

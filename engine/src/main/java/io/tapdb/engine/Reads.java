@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.WouldBlock;
+import io.tapdb.document.aggregate.Fusion;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -105,6 +106,7 @@ public final class Reads {
 
   /** The request on the collection, with the stages of a view and the collation that applies. */
   AggregateRequest resolve(AggregateRequest request, Operation operation) {
+    Fusion.checkPlace(request.pipeline());
     Catalog catalog = catalog(request.namespace(), request.options());
     ResolvedView view = ResolvedView.of(catalog, request.namespace(), operation);
     return view == null ? request.inheriting(catalog) : view.aggregate(request);

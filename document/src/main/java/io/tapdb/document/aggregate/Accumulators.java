@@ -53,6 +53,8 @@ final class Accumulators {
     unary(parsers, "$last", () -> new FirstLastFold(false));
     unary(parsers, "$push", PushFold::new);
     comparing(parsers, "$addToSet", SetFold::new);
+    unary(parsers, "$concatArrays", () -> new ElementsFold("$concatArrays", new PushFold()));
+    comparing(parsers, "$setUnion", order -> new ElementsFold("$setUnion", new SetFold(order)));
     unary(parsers, "$stdDevPop", () -> new DeviationFold(false));
     unary(parsers, "$stdDevSamp", () -> new DeviationFold(true));
     unary(parsers, "$mergeObjects", MergeFold::new);

@@ -64,7 +64,10 @@ record GeoNear(Value specification, GeoNearArguments arguments, TapdbException f
 
   private Doc withFields(Doc row) {
     double distance = Metadata.GEO_NEAR_DISTANCE.of(row).float64() * arguments.multiplier();
-    Doc result = FieldEdit.set(row, arguments.distanceField(), Value.of(distance));
+    Doc result =
+        arguments.distanceField() == null
+            ? row
+            : FieldEdit.set(row, arguments.distanceField(), Value.of(distance));
     return arguments.locationField() == null
         ? result
         : FieldEdit.set(result, arguments.locationField(), Metadata.GEO_NEAR_POINT.of(row));
@@ -80,7 +83,8 @@ record GeoNear(Value specification, GeoNearArguments arguments, TapdbException f
   public boolean keeps(String path) {
     String first = FieldPath.of(path).first();
     FieldPath location = arguments.locationField();
-    return !first.equals(arguments.distanceField().first())
+    FieldPath distance = arguments.distanceField();
+    return (distance == null || !first.equals(distance.first()))
         && (location == null || !first.equals(location.first()));
   }
 

@@ -55,10 +55,6 @@ final class GeoNearArguments {
       throw new TapdbException(
           QueryErrorCode.GEO_NEAR_WITHOUT_POINT, "$geoNear requires a 'near' argument");
     }
-    if (distanceField == null) {
-      throw new TapdbException(
-          QueryErrorCode.GEO_NEAR_WITHOUT_FIELD, "$geoNear requires a 'distanceField' argument");
-    }
   }
 
   private void argument(String name, Value value, ParseContext context) {
@@ -172,6 +168,7 @@ final class GeoNearArguments {
     return query;
   }
 
+  /** Null if the distance is only metadata. */
   FieldPath distanceField() {
     return distanceField;
   }

@@ -42,6 +42,8 @@ public final class Pipeline {
     }
     if (context.depth() == 0) {
       context.expressions().cost().add(ParseCost.of(array));
+    } else {
+      Fusion.checkPlace(array);
     }
     PipelineContext inside = beginsWith(array, "$search") ? context.withSearchMeta() : context;
     List<Stage> stages = new ArrayList<>();
@@ -57,11 +59,23 @@ public final class Pipeline {
     }
     checkOutput(stages);
     SearchStages.checkFirst(stages);
-    if (!stages.isEmpty() && stages.getFirst() instanceof SourceStage) {
-      SearchFilters.checkNoScores(metadataRead(stages));
-    }
+    checkScores(stages);
     return new Pipeline(
         PipelineOptimizer.arrange(stages, context.expressions().operation().meter()));
+  }
+
+  /** A plan checks what is read of a collection; the rows of these stages come from no plan. */
+  private static void checkScores(List<Stage> stages) {
+    for (int i = 0; i < stages.size(); i++) {
+      if (stages.get(i) instanceof SourceStage || stages.get(i) instanceof Fusion) {
+        SearchFilters.checkNoScores(metadataRead(stages.subList(i, stages.size())));
+      }
+    }
+  }
+
+  /** Whether a stage of that name can be parsed. */
+  static boolean isStage(String name, PipelineContext context) {
+    return Stages.BY_NAME.containsKey(name) || context.engineStages().containsKey(name);
   }
 
   private static void checkOutput(List<Stage> stages) {
@@ -108,11 +122,11 @@ public final class Pipeline {
   }
 
   /**
-   * Whether stages that are not parsed mention {@code $rand}, {@code $sample} or {@code
-   * $sampleRate}.
+   * Whether stages that are not parsed have an operator that {@linkplain ExpressionText#varies
+   * varies}, {@code $sample} or {@code $sampleRate}.
    */
   public static boolean mayBeRandom(Value stages) {
-    return ExpressionText.mentions(stages, "$rand") || ExpressionText.mentions(stages, "$sample");
+    return ExpressionText.varies(stages) || ExpressionText.mentions(stages, "$sample");
   }
 
   /** A pipeline of stages that are optimized already, such as the end of another. */
@@ -134,6 +148,27 @@ public final class Pipeline {
 
   public List<Stage> stages() {
     return stages;
+  }
+
+  /** Whether it has a fusion of the documents of its collection, and needs {@link #fusing}. */
+  public boolean fuses() {
+    return fusionAt() >= 0 && !hasSource();
+  }
+
+  private int fusionAt() {
+    int at = stages.size() - 1;
+    while (at >= 0 && !(stages.get(at) instanceof Fusion)) {
+      at--;
+    }
+    return at;
+  }
+
+  /** The pipeline with its fusion as the source, which reads a collection once for each input. */
+  public Pipeline fusing(String collection) {
+    int at = fusionAt();
+    List<Stage> rest = new ArrayList<>(stages.subList(at, stages.size()));
+    rest.set(0, ((Fusion) stages.get(at)).reading(collection, of(stages.subList(0, at))));
+    return of(rest);
   }
 
   /** Whether the pipeline starts with a stage that produces rows without input. */

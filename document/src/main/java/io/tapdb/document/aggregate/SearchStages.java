@@ -38,6 +38,9 @@ final class SearchStages {
 
   /** Refuses both in a pipeline of {@code $facet}, whose input is not a collection. */
   static void checkInFacet(List<Stage> stages) {
+    if (!stages.isEmpty() && stages.getFirst() instanceof Fusion fusion) {
+      fusion.inputs().forEach(input -> checkInFacet(input.pipeline().stages()));
+    }
     if (!stages.isEmpty() && stages.getFirst() instanceof Match match) {
       SearchFilters search = SearchFilters.of(match.filter());
       if (!search.isEmpty()) {

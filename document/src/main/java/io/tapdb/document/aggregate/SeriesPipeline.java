@@ -2,9 +2,12 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Variables;
@@ -59,7 +62,13 @@ public final class SeriesPipeline {
         || hasIndex.test(near)) {
       return find;
     }
-    Doc byDistance = new DocWriter().put(stage.arguments().distanceField().text(), 1).build();
+    FieldPath field = stage.arguments().distanceField();
+    if (field == null) {
+      throw new TapdbException(
+          QueryErrorCode.GEO_NEAR_WITHOUT_FIELD,
+          "$geoNear without an index requires a 'distanceField' argument");
+    }
+    Doc byDistance = new DocWriter().put(field.text(), 1).build();
     stages.add(1, new Sort(SortPattern.parse(byDistance), 0));
     stages.addFirst(new MeasuredDistance(near));
     List<Filter> others = find.filter().children().stream().filter(each -> each != near).toList();

@@ -37,6 +37,10 @@ final class Stages {
     one(parsers, "$graphLookup", GraphLookup::parse);
     one(parsers, "$redact", Redact::parse);
     one(parsers, "$unionWith", UnionWith::parse);
+    one(parsers, Score.NAME, Score::parse);
+    for (String name : Fusion.NAMES) {
+      one(parsers, name, (value, context) -> Fusion.parse(name, value, context));
+    }
     one(parsers, Out.NAME, Out::parse);
     one(parsers, Merge.NAME, MergeParser::parse);
     parsers.put("$count", CountStages::count);

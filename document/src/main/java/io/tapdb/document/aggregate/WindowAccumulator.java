@@ -29,7 +29,7 @@ record WindowAccumulator(Accumulator accumulator, Ranking ranking, long removesU
       throw sized.notConstant(QueryErrorCode.FEW_COUNT_NOT_WHOLE);
     }
     // both shortcuts evaluate the input of a row more than once
-    return ExpressionText.mentions(argument, "$rand")
+    return ExpressionText.varies(argument)
         ? new WindowAccumulator(accumulator, null, 0)
         : new WindowAccumulator(
             accumulator,

@@ -103,6 +103,13 @@ public final class BinaryVector {
     return isOne(value) && flaw(value) == null ? new BinaryVector(value) : null;
   }
 
+  /** The same as {@link #in}, but the bits of the padding may have any value. */
+  public static BinaryVector ignoringPadding(Value value) {
+    return isOne(value) && flaw(value) == Flaw.PADDING_NOT_ZERO
+        ? new BinaryVector(value)
+        : in(value);
+  }
+
   public static BinaryVector ofFloats(float... elements) {
     byte[] bytes = new byte[Float.BYTES * elements.length];
     for (int i = 0; i < elements.length; i++) {

@@ -70,7 +70,8 @@ public final class ValueText {
     }
   }
 
-  private static String scalar(Value value) {
+  /** The text of a value that has no fields. */
+  public static String scalar(Value value) {
     return switch (value.type()) {
       case BsonTypes.DOUBLE -> ofDouble(value.float64());
       case BsonTypes.INT32, BsonTypes.INT64 -> Long.toString(Numbers.toLong(value));

@@ -24,7 +24,7 @@ enum BinaryFormat {
 
   static final int UUID_SUBTYPE = 4;
 
-  private static final int OLD_SUBTYPE = 2;
+  static final int OLD_SUBTYPE = 2;
   private static final Pattern UUID_TEXT =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 

@@ -4,19 +4,33 @@ package io.tapdb.document.expression;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BinaryVector;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.nio.ByteOrder;
 
 /**
  * What {@code $convert} converts to.
  *
  * @param subtype of binary data, checked only when it is needed; missing if {@code to} is no object
  * @param format null if none is given
+ * @param order of the bytes of numbers in binary data
+ * @param base of the digits of numbers in strings
  */
-record ConversionTarget(byte type, Value subtype, BinaryFormat format) {
-  private static final int LAST_STANDARD_SUBTYPE = 8;
+record ConversionTarget(byte type, Value subtype, BinaryFormat format, ByteOrder order, int base) {
+  private static final int LAST_STANDARD_SUBTYPE = BinaryVector.SUBTYPE;
   private static final int FIRST_USER_SUBTYPE = 128;
+
+  ConversionTarget(byte type, Value subtype, BinaryFormat format) {
+    this(type, subtype, format, ByteOrder.LITTLE_ENDIAN, NumberForms.NO_BASE);
+  }
+
+  /** The same with the values of the arguments {@code byteOrder} and {@code base}. */
+  ConversionTarget with(Value byteOrder, Value digits) {
+    return new ConversionTarget(
+        type, subtype, format, NumberForms.order(byteOrder), NumberForms.base(digits));
+  }
 
   /** Reads the values of the arguments {@code to} and {@code format}. */
   static ConversionTarget of(Value to, Value format) {
@@ -62,20 +76,54 @@ record ConversionTarget(byte type, Value subtype, BinaryFormat format) {
       variables.countStep();
       variables.holdInBuffer(value.length());
     }
-    if (binary && type == BsonTypes.STRING) {
-      return requiredFormat().write(value);
+    if (type == BsonTypes.BINARY) {
+      return toBinary(value, variables);
     }
-    if (value.isString() && type == BsonTypes.BINARY) {
+    if (binary) {
+      return fromBinary(value, variables);
+    }
+    if (type == BsonTypes.STRING) {
+      return base != NumberForms.NO_BASE && value.isNumber()
+          ? NumberForms.toDigits(value, base)
+          : JsonText.of(value, variables);
+    }
+    if (value.isString() && (type == BsonTypes.ARRAY || type == BsonTypes.DOCUMENT)) {
+      return JsonValues.parse(value, type, variables);
+    }
+    boolean digits = base != NumberForms.NO_BASE && value.isString() && BsonTypes.isNumber(type);
+    return ValueConversion.convert(digits ? NumberForms.fromDigits(value, base) : value, type);
+  }
+
+  private Value toBinary(Value value, Variables variables) {
+    if (value.isString()) {
       return requiredFormat().read(value, subtype.isMissing() ? 0 : checkedSubtype());
     }
-    if (binary
-        && type == BsonTypes.BINARY
-        && !subtype.isMissing()
-        && checkedSubtype() != value.binarySubtype()) {
+    if (!value.isArray() && !NumberForms.hasBytes(value.type()) && value.type() != type) {
+      return ValueConversion.convert(value, type);
+    }
+    int wanted = subtype.isMissing() ? 0 : checkedSubtype();
+    if (value.isArray()) {
+      return VectorConversion.toBinary(value, order, variables);
+    }
+    if (NumberForms.hasBytes(value.type())) {
+      return NumberForms.toBinary(value, wanted, order);
+    }
+    if (!subtype.isMissing() && wanted != value.binarySubtype()) {
       throw ValueConversion.failure(
           "Conversions between different BinData subtypes are not supported");
     }
-    return ValueConversion.convert(value, type);
+    return value;
+  }
+
+  private Value fromBinary(Value value, Variables variables) {
+    if (NumberForms.hasBytes(type)) {
+      return NumberForms.fromBinary(value, type, order);
+    }
+    return switch (type) {
+      case BsonTypes.STRING -> requiredFormat().write(value);
+      case BsonTypes.ARRAY -> VectorConversion.toArray(value, order, variables);
+      default -> ValueConversion.convert(value, type);
+    };
   }
 
   private BinaryFormat requiredFormat() {

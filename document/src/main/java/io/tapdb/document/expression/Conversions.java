@@ -16,13 +16,17 @@ final class Conversions extends ScopedExpression {
           .required("to", 9)
           .optional("onError")
           .optional("onNull")
-          .optional("format");
+          .optional("format")
+          .optional("byteOrder")
+          .optional("base");
 
   private final Expression input;
   private final Expression to;
   private final Expression onError;
   private final Expression onNull;
   private final Expression format;
+  private final Expression byteOrder;
+  private final Expression base;
 
   private Conversions(Expression[] operands) {
     this.input = operands[0];
@@ -30,6 +34,8 @@ final class Conversions extends ScopedExpression {
     this.onError = operands[2];
     this.onNull = operands[3];
     this.format = operands[4] == null ? Constant.MISSING : operands[4];
+    this.byteOrder = operands[5] == null ? Constant.MISSING : operands[5];
+    this.base = operands[6] == null ? Constant.MISSING : operands[6];
   }
 
   static void register(OperatorRegistry registry) {
@@ -42,6 +48,8 @@ final class Conversions extends ScopedExpression {
     shortForm(registry, "$toBool", BsonTypes.BOOLEAN);
     shortForm(registry, "$toDate", BsonTypes.DATE);
     shortForm(registry, "$toObjectId", BsonTypes.OBJECT_ID);
+    shortForm(registry, "$toArray", BsonTypes.ARRAY);
+    shortForm(registry, "$toObject", BsonTypes.DOCUMENT);
     shortForm(
         registry,
         "$toUUID",
@@ -77,7 +85,9 @@ final class Conversions extends ScopedExpression {
     if (target.isNullish()) {
       return Value.NULL;
     }
-    ConversionTarget wanted = ConversionTarget.of(target, format.evaluate(root, variables));
+    ConversionTarget wanted =
+        ConversionTarget.of(target, format.evaluate(root, variables))
+            .with(byteOrder.evaluate(root, variables), base.evaluate(root, variables));
     variables.countOperand(value);
     try {
       return wanted.convert(value, variables);
@@ -94,6 +104,8 @@ final class Conversions extends ScopedExpression {
     input.addDependencies(needed);
     to.addDependencies(needed);
     format.addDependencies(needed);
+    byteOrder.addDependencies(needed);
+    base.addDependencies(needed);
     if (onError != null) {
       onError.addDependencies(needed);
     }

@@ -51,6 +51,11 @@ public final class ExpressionParser {
     return new ExpressionParser(context, null, 0).operand(value);
   }
 
+  /** The same with variables, which get the first slots. */
+  static Expression parse(Value value, List<String> variables, ParseContext context) {
+    return new ExpressionParser(context, null, 0).with(variables).operand(value);
+  }
+
   /** Whether there is an operator with this name, including the {@code $}. */
   public static boolean isOperator(String name) {
     return Operators.BY_NAME.containsKey(name);

@@ -3,12 +3,42 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import java.util.Set;
 
-/** Searches expressions that are not parsed. Text in a literal is found too. */
+/** Searches expressions that are not parsed. */
 public final class ExpressionText {
+  private static final Set<String> VARYING =
+      Set.of("$rand", "$createUUID", "$createObjectId", "$currentDate");
+
   private ExpressionText() {}
 
-  /** Whether a field name or a string in the expression starts with this operator or variable. */
+  /** Whether two evaluations for the same row may differ, by chance or by the clock. */
+  public static boolean varies(Value expression) {
+    return operatorAmong(expression, VARYING) != null;
+  }
+
+  /** The first of these operators or stages that is used outside of a literal, or null. */
+  public static String operatorAmong(Value expression, Set<String> names) {
+    if (!expression.isDocument() && !expression.isArray()) {
+      return null;
+    }
+    FieldCursor field = expression.doc().fields();
+    while (field.next()) {
+      if (field.nameStartsWith('$') && names.contains(field.name())) {
+        return field.name();
+      }
+      String found = field.nameIs("$literal") ? null : operatorAmong(field.value(), names);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Whether a field name or a string in the expression starts with this operator or variable, also
+   * in a literal.
+   */
   public static boolean mentions(Value expression, String name) {
     if (!expression.isDocument() && !expression.isArray()) {
       return expression.isString() && expression.string().startsWith(name);

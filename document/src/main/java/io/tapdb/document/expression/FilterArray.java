@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import java.util.List;
 
 /** {@code $filter}: the elements of an array for which a condition is true. */
 final class FilterArray extends ScopedExpression {
@@ -15,27 +15,34 @@ final class FilterArray extends ScopedExpression {
           .required("input", 28648)
           .optional("as")
           .required("cond", 28650)
-          .optional("limit");
+          .optional("limit")
+          .optional("arrayIndexAs");
 
   private final Expression input;
   private final int slot;
+  private final boolean indexed;
   private final Expression condition;
   private final Expression limit;
 
-  private FilterArray(Expression input, int slot, Expression condition, Expression limit) {
+  private FilterArray(
+      Expression input, int slot, boolean indexed, Expression condition, Expression limit) {
     this.input = input;
     this.slot = slot;
+    this.indexed = indexed;
     this.condition = condition;
     this.limit = limit;
   }
 
   static Expression parse(Value argument, ExpressionParser parser) {
     Value[] arguments = ARGUMENTS.values(argument);
-    String as = ArrayLoops.variableName(arguments[1], ErrorCode.FAILED_TO_PARSE, "$filter");
+    String as = ArrayLoops.variableName(arguments[1], "$filter");
+    List<String> names =
+        ArrayLoops.withIndex(List.of(as), arguments[4], arguments[2], 9375802, "$filter");
     return new FilterArray(
         parser.operand(arguments[0]),
         parser.nextSlot(),
-        parser.with(as).operand(arguments[2]),
+        names.size() > 1,
+        parser.with(names).operand(arguments[2]),
         arguments[3] == null ? null : parser.operand(arguments[3]));
   }
 
@@ -50,10 +57,13 @@ final class FilterArray extends ScopedExpression {
     variables.countOperand(array);
     ArrayWriter kept = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();
-    while (wanted > 0 && element.next()) {
+    for (int index = 0; wanted > 0 && element.next(); index++) {
       variables.countStep();
       Value value = element.value();
       variables.set(slot, value);
+      if (indexed) {
+        variables.set(slot + 1, Value.of(index));
+      }
       long before = variables.held();
       boolean wants = Truth.of(condition.evaluate(root, variables));
       variables.holdOnly(before);

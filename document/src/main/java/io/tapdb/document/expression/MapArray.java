@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import java.util.List;
 
 /** {@code $map}: an expression applied to each element of an array. */
 final class MapArray extends ScopedExpression {
@@ -13,23 +13,31 @@ final class MapArray extends ScopedExpression {
       NamedArguments.of("$map", 16878, 16879)
           .required("input", 16880)
           .optional("as")
-          .required("in", 16882);
+          .required("in", 16882)
+          .optional("arrayIndexAs");
 
   private final Expression input;
   private final int slot;
+  private final boolean indexed;
   private final Expression in;
 
-  private MapArray(Expression input, int slot, Expression in) {
+  private MapArray(Expression input, int slot, boolean indexed, Expression in) {
     this.input = input;
     this.slot = slot;
+    this.indexed = indexed;
     this.in = in;
   }
 
   static Expression parse(Value argument, ExpressionParser parser) {
     Value[] arguments = ARGUMENTS.values(argument);
-    String as = ArrayLoops.variableName(arguments[1], ErrorCode.FAILED_TO_PARSE, "$map");
+    String as = ArrayLoops.variableName(arguments[1], "$map");
+    List<String> names =
+        ArrayLoops.withIndex(List.of(as), arguments[3], arguments[2], 9375801, "$map");
     return new MapArray(
-        parser.operand(arguments[0]), parser.nextSlot(), parser.with(as).operand(arguments[2]));
+        parser.operand(arguments[0]),
+        parser.nextSlot(),
+        names.size() > 1,
+        parser.with(names).operand(arguments[2]));
   }
 
   @Override
@@ -41,9 +49,12 @@ final class MapArray extends ScopedExpression {
     ArrayAccess.require(array, QueryErrorCode.MAP_OF_NON_ARRAY, "input to $map");
     ArrayWriter mapped = new ArrayWriter(variables);
     FieldCursor element = array.doc().fields();
-    while (element.next()) {
+    for (int index = 0; element.next(); index++) {
       variables.countStep();
       variables.set(slot, element.value());
+      if (indexed) {
+        variables.set(slot + 1, Value.of(index));
+      }
       long before = variables.held();
       Value result = in.evaluate(root, variables);
       variables.holdOnly(before);

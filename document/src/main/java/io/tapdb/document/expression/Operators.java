@@ -12,6 +12,7 @@ final class Operators {
   private static Map<String, OperatorParser> all() {
     OperatorRegistry registry = new OperatorRegistry();
     Literal.register(registry);
+    FreshValues.register(registry);
     Comparisons.register(registry);
     Logic.register(registry);
     Conditionals.register(registry);
@@ -38,6 +39,9 @@ final class Operators {
     Conversions.register(registry);
     DataSizes.register(registry);
     HashedKey.register(registry);
+    Hashes.register(registry);
+    Similarity.register(registry);
+    ExtendedJson.register(registry);
     TimestampParts.register(registry);
     DateParts.register(registry);
     DateFormatting.register(registry);

@@ -9,6 +9,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -19,6 +21,7 @@ import java.util.random.RandomGenerator;
  *
  * @param operation checked for interrupts
  * @param nowMillis the value of {@code $$NOW}, in milliseconds since the epoch
+ * @param clock the time of {@code $currentDate}, which goes on while a request runs
  * @param random the source of {@code $rand} and {@code $sample}
  * @param variables the values of the command's variables
  * @param collation how strings are compared
@@ -30,6 +33,7 @@ import java.util.random.RandomGenerator;
 public record ParseContext(
     Operation operation,
     long nowMillis,
+    InstantSource clock,
     RandomGenerator random,
     Map<String, Value> variables,
     Collation collation,
@@ -39,10 +43,17 @@ public record ParseContext(
 
   private static final int WORK_PER_VARIABLE = 16;
 
+  /** A context whose clock stands still. */
   public ParseContext(Operation operation, long nowMillis, RandomGenerator random) {
+    this(operation, nowMillis, InstantSource.fixed(Instant.ofEpochMilli(nowMillis)), random);
+  }
+
+  public ParseContext(
+      Operation operation, long nowMillis, InstantSource clock, RandomGenerator random) {
     this(
         operation,
         nowMillis,
+        clock,
         random,
         Map.of(),
         Collation.SIMPLE,
@@ -54,7 +65,7 @@ public record ParseContext(
   /** The same context for the filter of a partial index. */
   public ParseContext forIndex() {
     return new ParseContext(
-        operation, nowMillis, random, variables, collation, cost, true, searchMeta);
+        operation, nowMillis, clock, random, variables, collation, cost, true, searchMeta);
   }
 
   /** The same context with another collation. */
@@ -64,6 +75,7 @@ public record ParseContext(
         : new ParseContext(
             operation,
             nowMillis,
+            clock,
             random,
             variables,
             other.metered(operation.meter()),
@@ -77,6 +89,7 @@ public record ParseContext(
     return new ParseContext(
         operation,
         nowMillis,
+        clock,
         random,
         variables,
         collation,
@@ -88,7 +101,7 @@ public record ParseContext(
   /** The same context with a new {@code $$SEARCH_META}. */
   public ParseContext withSearchMeta() {
     return new ParseContext(
-        operation, nowMillis, random, variables, collation, cost, ofIndex, new SearchMeta());
+        operation, nowMillis, clock, random, variables, collation, cost, ofIndex, new SearchMeta());
   }
 
   /** The same context with more variables. */
@@ -97,7 +110,7 @@ public record ParseContext(
     Map<String, Value> more = new LinkedHashMap<>(variables);
     more.putAll(added);
     return new ParseContext(
-        operation, nowMillis, random, more, collation, cost, ofIndex, searchMeta);
+        operation, nowMillis, clock, random, more, collation, cost, ofIndex, searchMeta);
   }
 
   /**

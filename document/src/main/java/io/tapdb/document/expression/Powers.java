@@ -2,6 +2,7 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
@@ -20,7 +21,15 @@ final class Powers {
   private Powers() {}
 
   static void register(OperatorRegistry registry) {
-    registry.unary("$exp", v -> apply("$exp", v, Math::exp, DecimalPowers::exp));
+    registry.unary("$exp", Powers::exp);
+    // an array is not a list of operands here
+    registry.special(
+        "$sigmoid",
+        (argument, parser) ->
+            Call.of(
+                (operands, variables) -> sigmoid(operands[0]),
+                new Expression[] {parser.operand(argument)},
+                parser.context()));
     registry.unary("$sqrt", Powers::sqrt);
     registry.unary(
         "$ln",
@@ -54,6 +63,25 @@ final class Powers {
   /** The logarithm of any NaN is a double. */
   private static Value binaryIfNaN(Value number) {
     return Numbers.isNaN(number) ? Value.of(Double.NaN) : number;
+  }
+
+  private static Value exp(Value operand) {
+    return apply("$exp", operand, Math::exp, DecimalPowers::exp);
+  }
+
+  private static Value sigmoid(Value operand) {
+    if (operand.isNullish()) {
+      return Value.NULL;
+    }
+    if (!operand.isNumber()) {
+      throw Numeric.notNumeric(ErrorCode.TYPE_MISMATCH, "$sigmoid", operand);
+    }
+    if (operand.type() != BsonTypes.DECIMAL128) {
+      return Value.of(1 / (1 + Math.exp(-Numbers.toDouble(operand))));
+    }
+    Value one = Value.of(1);
+    return ValueMath.divide(
+        one, ValueMath.add(one, exp(ValueMath.multiply(Value.of(-1), operand))));
   }
 
   private static Value sqrt(Value number) {

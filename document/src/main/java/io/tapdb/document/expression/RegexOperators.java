@@ -89,6 +89,11 @@ final class RegexOperators extends ScopedExpression {
     return compiled(regex.regexPattern(), own.isEmpty() ? letters : own, variables);
   }
 
+  /** The compiled form of a value of the type regex. */
+  static RegexProgram program(Value regex, Variables variables) {
+    return program(regex, null, variables);
+  }
+
   /** An invalid pattern has other codes here than in a filter. */
   private static RegexProgram compiled(String pattern, String options, Variables variables) {
     if (options.contains("\0")) {

@@ -3,9 +3,10 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 
-/** {@code $replaceOne} and {@code $replaceAll}: replaces a substring. */
+/** {@code $replaceOne} and {@code $replaceAll}: replaces a substring or the match of a pattern. */
 final class Replacing {
   private Replacing() {}
 
@@ -23,8 +24,11 @@ final class Replacing {
         (operands, variables) -> {
           checked(
               operands[0], QueryErrorCode.REPLACE_IN_NON_STRING, name + " requires that 'input'");
-          checked(
-              operands[1], QueryErrorCode.REPLACE_OF_NON_STRING, name + " requires that 'find'");
+          boolean byRegex = operands[1].type() == BsonTypes.REGEX;
+          if (!byRegex) {
+            checked(
+                operands[1], QueryErrorCode.REPLACE_OF_NON_STRING, name + " requires that 'find'");
+          }
           checked(
               operands[2],
               QueryErrorCode.REPLACE_BY_NON_STRING,
@@ -34,7 +38,9 @@ final class Replacing {
               return Value.NULL;
             }
           }
-          return replaced(operands, all, variables);
+          return byRegex
+              ? RegexPieces.replace(operands[0], operands[1], operands[2], all, variables)
+              : replaced(operands, all, variables);
         });
   }
 

@@ -88,6 +88,9 @@ final class Strings {
       return Value.NULL;
     }
     StringOperands.require(text, QueryErrorCode.SPLIT_OF_NON_STRING, "$split's first argument");
+    if (separator.type() == BsonTypes.REGEX) {
+      return RegexPieces.split(text, separator, variables);
+    }
     StringOperands.require(
         separator, QueryErrorCode.SPLIT_BY_NON_STRING, "$split's second argument");
     int length = Utf8.length(separator);

@@ -16,7 +16,15 @@ import java.util.function.LongUnaryOperator;
  */
 public final class TimeSteps {
   /** Their values may differ although the fields that the text names do not. */
-  private static final List<String> OPAQUE = List.of("$rand", "$getField", "$$ROOT", "$$CURRENT");
+  private static final List<String> OPAQUE =
+      List.of(
+          "$rand",
+          "$createUUID",
+          "$createObjectId",
+          "$currentDate",
+          "$getField",
+          "$$ROOT",
+          "$$CURRENT");
 
   private static final Set<String> PARTS_OF_DAYS =
       Set.of(

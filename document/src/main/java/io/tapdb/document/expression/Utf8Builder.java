@@ -14,6 +14,10 @@ final class Utf8Builder {
     this.variables = variables;
   }
 
+  Utf8Builder add(Value text) {
+    return add(text, 0, Utf8.length(text));
+  }
+
   /** Appends the substring between two byte positions. */
   Utf8Builder add(Value text, int from, int to) {
     int length = to - from;

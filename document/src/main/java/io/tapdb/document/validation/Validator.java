@@ -25,6 +25,9 @@ public final class Validator {
   /** The option that says whether an invalid document is refused or only logged. */
   public static final String ACTION = "validationAction";
 
+  /** The action that both refuses and logs. */
+  public static final String ERROR_AND_LOG = "errorAndLog";
+
   private final Filter filter;
 
   /** The same conditions as the user wrote them, for explanations. */
@@ -33,6 +36,7 @@ public final class Validator {
   private final Operation operation;
   private final boolean moderate;
   private final boolean warns;
+  private final boolean logs;
 
   /**
    * Parses the options of a collection that has a validator.
@@ -47,6 +51,7 @@ public final class Validator {
     this.operation = context.operation();
     this.moderate = is(options, LEVEL, "moderate");
     this.warns = is(options, ACTION, "warn");
+    this.logs = warns || is(options, ACTION, ERROR_AND_LOG);
   }
 
   /** Whether the documents of a collection with these options are checked. */
@@ -62,6 +67,11 @@ public final class Validator {
 
   private static boolean is(Doc options, String name, String setting) {
     return options.get(name).isString() && options.get(name).string().equals(setting);
+  }
+
+  /** Whether an invalid document is logged. */
+  public boolean logs() {
+    return logs;
   }
 
   /** Whether an invalid document is stored all the same. */

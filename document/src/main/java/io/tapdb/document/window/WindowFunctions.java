@@ -3,8 +3,10 @@ package io.tapdb.document.window;
 
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Fields;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -26,7 +28,7 @@ public final class WindowFunctions {
   /** The accumulators whose state can take more rows after it has given a result. */
   private static final Set<String> CONTINUING =
       Set.of(
-          ("$sum $count $avg $min $max $first $last $stdDevPop $stdDevSamp $addToSet"
+          ("$sum $count $avg $min $max $first $last $stdDevPop $stdDevSamp $addToSet $setUnion"
                   + " $firstN $lastN $minN $maxN $top $topN $bottom $bottomN $median $percentile")
               .split(" "));
 
@@ -92,6 +94,7 @@ public final class WindowFunctions {
       case "$integral" -> calculus(Integral::new);
       case "$covariancePop" -> over(bounds(), argument, input -> new Covariance(input, false));
       case "$covarianceSamp" -> over(bounds(), argument, input -> new Covariance(input, true));
+      case MinMaxScaler.NAME -> minMaxScaler(accumulators);
       case "$expMovingAvg" -> exponentialAverage();
       case "$locf" -> withoutWindow(argument, LastObservation::new);
       case "$linearFill" ->
@@ -108,7 +111,7 @@ public final class WindowFunctions {
   private WindowFunction over(
       Bounds bounds, Value input, Function<ValueWindow.Input, Column> columns) {
     Expression expression = ExpressionParser.parse(input, context);
-    boolean random = ExpressionText.mentions(input, "$rand");
+    boolean random = ExpressionText.varies(input);
     return new WindowFunction(
         partition ->
             columns.apply(
@@ -174,6 +177,20 @@ public final class WindowFunctions {
           QueryErrorCode.WINDOW_UNIT_TOO_LONG, "the 'unit' of " + name + " must be at most a week");
     }
     return over(bounds(), points, input -> columns.apply(input, unit));
+  }
+
+  private WindowFunction minMaxScaler(BiFunction<String, Value, GroupFunction> accumulators) {
+    Fields.of("output", call)
+        .only(Set.of(name, "window")::contains)
+        .typed(name, BsonTypes.DOCUMENT);
+    MinMaxScaler scaler = MinMaxScaler.parse(argument.doc(), bounds(), context);
+    Function<String, WindowFunction> extreme =
+        operator -> {
+          DocWriter other = new DocWriter().put(operator, argument.doc().get("input"));
+          Value overWindow = Value.of(other.put("window", call.get("window")).build());
+          return parse(overWindow, sortBy, context, accumulators);
+        };
+    return scaler.between(extreme.apply("$min"), extreme.apply("$max"));
   }
 
   private WindowFunction exponentialAverage() {

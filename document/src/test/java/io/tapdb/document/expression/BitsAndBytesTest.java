@@ -117,7 +117,7 @@ class BitsAndBytesTest {
         {$toUUID: "1-2-3-4-5"} | 241
         {$toUUID: "$b"} | 241
         {$toUUID: 1} | 241
-        {$convert: {input: "$b", to: "string", format: {$toString: {}}, onError: 0}} | 241
+        {$convert: {input: "$b", to: "string", format: {$toInt: {}}, onError: 0}} | 241
         {$convert: {input: "$b", to: "string", format: "uuid"}} | 241
         {$convert: {input: "+/8", to: 5, format: "base64"}} | 241
         {$convert: {input: "+/8=", to: 5, format: "base64url"}} | 241

@@ -30,7 +30,7 @@ final class ValidationOptions {
       kept.put(Validator.OPTION, validator);
     }
     choice(given, Validator.LEVEL, List.of("off", "strict", "moderate"), kept);
-    choice(given, Validator.ACTION, List.of("error", "warn"), kept);
+    choice(given, Validator.ACTION, List.of("error", "warn", Validator.ERROR_AND_LOG), kept);
   }
 
   private static void choice(Doc given, String name, List<String> allowed, DocWriter kept) {

@@ -80,10 +80,12 @@ public final class Validators {
       if (validator.admits(before, after)) {
         return;
       }
+      if (validator.logs()) {
+        context.validation().warn(shown, validator, after);
+      }
       if (!validator.onlyWarns()) {
         throw context.validation().refusal(validator, after);
       }
-      context.validation().warn(shown, validator, after);
     } finally {
       if (parsed.reusable()) {
         // the request must not stay in memory

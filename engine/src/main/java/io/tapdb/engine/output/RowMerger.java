@@ -8,6 +8,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Merge;
 import io.tapdb.document.aggregate.Merge.WhenMatched;
 import io.tapdb.document.aggregate.Merge.WhenNotMatched;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -47,6 +48,9 @@ final class RowMerger {
 
   /** The target as it was at the start, if it is a time series collection. */
   private volatile CollectionEntry series;
+
+  /** Whether the unique index also has the documents without a value, so that null finds one. */
+  private volatile boolean takesNull;
 
   RowMerger(Merge stage, AggregateRequest request, WriteContext context) {
     this.stage = stage;
@@ -107,6 +111,7 @@ final class RowMerger {
             && !index.building()
             && on.equals(pathsOf(index))
             && index.collation().equals(parsing.collation())) {
+          takesNull = !index.sparse();
           return;
         }
       }
@@ -181,12 +186,15 @@ final class RowMerger {
     }
   }
 
-  private static Value valueOf(FieldPath path, Doc row) {
+  private Value valueOf(FieldPath path, Doc row) {
     Value value = path.valueIn(row);
     if (value.isArray()) {
       throw new TapdbException(
           QueryErrorCode.MERGE_ON_ARRAY,
           "$merge write error: 'on' field '" + path + "' is an array");
+    }
+    if (takesNull && (value.isMissing() || value.type() == BsonTypes.NULL)) {
+      return Value.NULL;
     }
     if (value.isNullish()) {
       throw new TapdbException(

@@ -140,7 +140,8 @@ public final class Aggregations {
     }
   }
 
-  private Rows rows(AggregateRequest request, Pipeline pipeline, PipelineSources sources) {
+  private Rows rows(AggregateRequest request, Pipeline parsed, PipelineSources sources) {
+    Pipeline pipeline = sources.withFusion(request.namespace(), parsed);
     if (pipeline.hasSource()) {
       return pipeline.run(PipelineSources.NONE, sources.context());
     }
@@ -195,8 +196,9 @@ public final class Aggregations {
       Operation operation) {
     CurrentOperation passed = new CurrentOperation(operation);
     ParseContext parsing = queries.parsing(passed);
-    Pipeline pipeline = parse(request, parsing);
+    Pipeline parsed = parse(request, parsing);
     try (PipelineSources sources = sources(request, new BatchViews(readViews), passed, parsing)) {
+      Pipeline pipeline = sources.withFusion(request.namespace(), parsed);
       PipelineExplanation explanation = new PipelineExplanation(queries, sources, clock);
 
       if (pipeline.hasSource()) {

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.aggregate.Fusion;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.ViewEntry;
@@ -14,6 +18,11 @@ import io.tapdb.engine.define.DefinitionParser;
 public record DefinitionParsing(Queries queries, Operation operation) implements DefinitionParser {
   @Override
   public void checkView(Doc options) {
+    String scoring = ExpressionText.operatorAmong(options.get(ViewEntry.PIPELINE), Fusion.SCORING);
+    if (scoring != null) {
+      throw new TapdbException(
+          ErrorCode.OPTION_NOT_SUPPORTED_ON_VIEW, scoring + " cannot be used in a view definition");
+    }
     var unused =
         ResolvedView.parse(
             options.get(ViewEntry.PIPELINE),

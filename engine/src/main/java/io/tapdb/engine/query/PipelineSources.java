@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.AnyErrorCode;
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Rows;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.CollectionReader;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PushedDownFind;
@@ -130,13 +133,32 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     operation.meter().step();
     JoinedViews.Source source = joined.source(collection);
     randomReads += source.random() ? 1 : 0;
-    Pipeline whole = source.before(pipeline, operation.meter());
+    Pipeline whole = withFusion(source.collection(), source.before(pipeline, operation.meter()));
     if (whole.hasSource()) {
       return whole.run(NONE, context);
     }
     PushedDownFind part = whole.findPart();
     FindRequest request = FindRequest.of(source.collection(), Doc.EMPTY, options);
     return run(request, part, tables);
+  }
+
+  /** A pipeline over a collection; if it has a fusion, with that as its source. */
+  Pipeline withFusion(Namespace namespace, Pipeline pipeline) {
+    if (!pipeline.fuses()) {
+      return pipeline;
+    }
+    ReadView view = views.open();
+    try {
+      CollectionEntry collection = view.find(namespace);
+      if (collection != null && collection.isTimeSeries()) {
+        throw new TapdbException(
+            AnyErrorCode.of(10557301),
+            "$rankFusion and $scoreFusion cannot read a time series collection");
+      }
+    } finally {
+      views.close(view);
+    }
+    return pipeline.fusing(namespace.collection());
   }
 
   @Override

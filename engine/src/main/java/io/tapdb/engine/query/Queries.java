@@ -62,7 +62,7 @@ public final class Queries {
 
   /** The time and randomness for filters and expressions of a request. */
   public ParseContext parsing(Operation operation) {
-    return new ParseContext(operation, operation.now(clock.millis()), random);
+    return new ParseContext(operation, operation.now(clock.millis()), clock, random);
   }
 
   /**

@@ -23,7 +23,7 @@ public final class ValidationRequest {
   private static final int WARNING_BYTES = 8 << 10;
   private static final int MAX_WARNINGS = 100;
 
-  /** A document that was stored although it is not valid. */
+  /** A document that is not valid, and that the log should show. */
   public record Warning(Namespace namespace, Doc errInfo) {}
 
   /** Checks the documents of the {@code config} database. */
@@ -117,7 +117,7 @@ public final class ValidationRequest {
         ErrorCode.DOCUMENT_VALIDATION_FAILURE, "Document failed validation", details.build());
   }
 
-  /** Notes a document that is not valid but is stored. */
+  /** Notes a document that is not valid, for the log. */
   public synchronized void warn(Namespace namespace, Validator validator, Doc document) {
     if (warnings.isEmpty()) {
       warnings = new LinkedHashMap<>();

@@ -151,8 +151,12 @@ class MergeRunTest {
     fixture.run("[{$unset: '_id'}, {$set: {n: 1}}, {$merge: {into: 'c', on: ['b', 'a']}}]");
     assertThat(fixture.engine.find("{n: 1}")).hasSize(2);
     assertThat(failure("[{$merge: {into: 'c', on: 'a'}}]").code().code()).isEqualTo(51183);
-    assertThat(failure("[{$unset: 'a'}, {$merge: {into: 'c', on: ['b', 'a']}}]").code().code())
-        .isEqualTo(51132);
+    fixture.run("[{$project: {_id: 0, m: 'x'}}, {$merge: {into: 'c', on: ['b', 'a']}}]");
+    assertThat(fixture.engine.find("{m: 'x'}"))
+        .as("rows without values match each other")
+        .hasSize(1);
+    fixture.engine.createIndex("{key: {k: 1}, unique: true, sparse: true}");
+    assertThat(failure("[{$merge: {into: 'c', on: 'k'}}]").code().code()).isEqualTo(51132);
     assertThat(failure("[{$set: {a: [1]}}, {$merge: {into: 'c', on: ['b', 'a']}}]").code().code())
         .isEqualTo(51185);
   }

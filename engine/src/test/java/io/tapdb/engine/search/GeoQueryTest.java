@@ -268,7 +268,6 @@ class GeoQueryTest {
             [{$facet: {a: [STAGE]}}] | 40600
             [{$geoNear: {distanceField: 'd'}}] | 5860400
             [{$geoNear: {near: '$g', distanceField: 'd'}}] | 5860402
-            [{$geoNear: {near: [0, 0]}}] | 25278
             [{$geoNear: {near: [0, 0], distanceField: 'd', limit: 1}}] | 50858
             [{$geoNear: {near: [0, 0], distanceField: 'd', maxDistance: 'far'}}] | 14
             [{$geoNear: {near: [0, 0], distanceField: 'd', key: 'g'}}] | 291

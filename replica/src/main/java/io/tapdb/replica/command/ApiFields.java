@@ -8,6 +8,7 @@ import io.tapdb.document.aggregate.Search;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ExpressionText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,22 @@ public final class ApiFields {
   private static final Set<String> OTHER_INDEX_OPTIONS =
       Set.of("background", "bucketSize", "sparse", "storageEngine");
 
+  /** The stages and expressions that are not in the API, wherever they stand in a pipeline. */
+  private static final Set<String> OTHER_OPERATORS =
+      Set.of(
+          "$createObjectId",
+          "$createUUID",
+          "$currentDate",
+          "$minMaxScaler",
+          "$rankFusion",
+          "$score",
+          "$scoreFusion",
+          "$sigmoid",
+          "$similarityCosine",
+          "$similarityDotProduct",
+          "$similarityEuclidean",
+          "$subtype");
+
   private ApiFields() {}
 
   /** The versions of the API that have a command. */
@@ -112,6 +129,10 @@ public final class ApiFields {
       }
     } else if (name.equals("aggregate")) {
       documents(command.get("pipeline")).forEach(ApiFields::checkStage);
+      String other = ExpressionText.operatorAmong(command.get("pipeline"), OTHER_OPERATORS);
+      if (other != null) {
+        throw notPartOfIt("operator " + other);
+      }
     }
   }
 

@@ -62,6 +62,9 @@ public final class FeatureLevel {
   /** Search indexes, with their oplog entries and their rows in the catalog. */
   public static final int SEARCH_INDEXES = 6;
 
+  /** Views, validators and stored filters with the operators of MongoDB 8.1 to 8.3. */
+  public static final int NEWER_OPERATORS = 6;
+
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;
 

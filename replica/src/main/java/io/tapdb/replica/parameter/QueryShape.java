@@ -222,6 +222,7 @@ public final class QueryShape {
       case "sort", "sortBy", "$sort" -> each(name, value, this::sorted);
       case "pipeline" -> pipeline(name, value);
       case "$facet" -> each(name, value, this::pipeline);
+      case "$rankFusion", "$scoreFusion" -> each(name, value, this::fused);
       case "collation", "into", "on", "partitionByFields", "$out", "$unset" ->
           shape.put(name, value);
       case "$densify",
@@ -241,6 +242,15 @@ public final class QueryShape {
           expression(name, value);
         }
       }
+    }
+  }
+
+  /** An option of a fusion, or of its input. */
+  private void fused(String name, Value value) {
+    switch (name) {
+      case "input" -> each(name, value, this::fused);
+      case "pipelines" -> each(name, value, this::pipeline);
+      default -> part(name, value);
     }
   }
 

@@ -23,7 +23,7 @@ public final class HashedNames {
   private static final String ALGORITHM = "HmacSHA256";
   private static final Pattern TYPE = Pattern.compile("\\?[a-zA-Z]+(<(\\?[a-zA-Z]+)?>)?|\\[]");
   private static final Set<String> VARIABLES =
-      words("CLUSTER_TIME CURRENT DESCEND KEEP NOW PRUNE REMOVE ROOT USER_ROLES");
+      words("CLUSTER_TIME CURRENT DESCEND IDX KEEP NOW PRUNE REMOVE ROOT SEARCH_META USER_ROLES");
 
   /** The fields that have no names in them. */
   private static final Set<String> KEPT =
@@ -46,7 +46,8 @@ public final class HashedNames {
           $lastN $let $lookup $ltrim $map $maxN $merge $minN $out $queryStats $reduce $regexFind
           $regexFindAll $regexMatch $replaceAll $replaceOne $replaceRoot $rtrim $sample $setField
           $setWindowFields $sortArray $switch $top $topN $trim $unionWith $unwind $zip branches
-          cmdNs from into otherNss queryShape range
+          $deserializeEJSON $hash $hexHash $minMaxScaler $rankFusion $score $scoreFusion
+          $serializeEJSON cmdNs from into otherNss queryShape range
           """);
 
   private final Mac mac;

@@ -47,6 +47,25 @@ class DefinitionsInSetTest {
   }
 
   @Test
+  void newerOperatorsAreStoredOnlyWhenAllMembersCanParseThem() {
+    try (TestSet set = set()) {
+      TestMember old = secondary(set);
+      old.restartKnowing(FeatureLevel.NEWER_OPERATORS - 1);
+      set.advance(5000);
+      String view = "{create: 'w', viewOn: 'c', pipeline: [{$set: {s: {$sigmoid: '$n'}}}]";
+      assertThat(set.primary().run("test", view + ALL).toString()).contains("238", "$sigmoid");
+      String logged = "{collMod: 'c', validator: {n: 1}, validationAction: 'errorAndLog'}";
+      assertThat(code(set.primary().run("test", logged))).isEqualTo(238);
+      set.primary().ok(VIEW + ALL);
+
+      old.restartKnowing(FeatureLevel.NEWER_OPERATORS);
+      set.advance(5000);
+      set.primary().ok(view + ALL);
+      assertThat(count(old, "w")).isEqualTo(2);
+    }
+  }
+
+  @Test
   void anOlderMemberKeepsNewDefinitionsOutUntilItIsUpgraded() {
     try (TestSet set = set()) {
       TestMember old = secondary(set);

@@ -69,6 +69,11 @@ final class DefinitionGate {
       Doc options,
       Runnable trial,
       Runnable command) {
+    String operators = NewerOperators.in(options);
+    if (operators != null) {
+      pass(levels, FeatureLevel.NEWER_OPERATORS, invocation, operators, trial, command);
+      return;
+    }
     if (options.has(TimeSeriesOptions.OPTION)) {
       pass(levels, FeatureLevel.TIME_SERIES, invocation, "time series collections", trial, command);
       return;

@@ -16,6 +16,7 @@ import io.tapdb.replica.command.QueryOptions;
 import io.tapdb.replica.command.Step;
 import io.tapdb.replica.command.Steps;
 import io.tapdb.replica.command.Targets;
+import io.tapdb.replica.command.definition.NewerOperators;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.level.StoredLevel;
@@ -35,18 +36,24 @@ public record JobStep(
     implements Step {
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
-    if (levels.isSettled(FeatureLevel.LINKS) || !namesJobs(invocation)) {
+    if (!namesJobs(invocation)) {
+      return true;
+    }
+    String newer = NewerOperators.in(invocation.command());
+    int level = newer == null ? FeatureLevel.LINKS : FeatureLevel.NEWER_OPERATORS;
+    if (levels.isSettled(level)) {
       return true;
     }
     // a write that has waited could no longer be moved to another thread
     ShortOperation.requireTime(invocation.work());
     boolean[] waits = new boolean[1];
-    if (!data.use(() -> waits[0] = storesJob(invocation))) {
+    if (!data.use(() -> waits[0] = storesJob(invocation, level))) {
       throw NodeData.dataUnavailable();
     }
     if (waits[0]) {
       Runnable write = () -> rest.resume(invocation);
-      levels.run(FeatureLevel.LINKS, "jobs", invocation.operation(), write, invocation::fail);
+      levels.run(
+          level, newer == null ? "jobs" : newer, invocation.operation(), write, invocation::fail);
     }
     return !waits[0];
   }
@@ -76,7 +83,7 @@ public record JobStep(
     return name.isString() && name.string().equals(expected);
   }
 
-  private boolean storesJob(Invocation invocation) {
+  private boolean storesJob(Invocation invocation, int level) {
     List<BulkStep> writes;
     try {
       var unused = acknowledgement.concern(invocation);
@@ -84,17 +91,17 @@ public record JobStep(
     } catch (TapdbException reportedByTheCommand) {
       return false;
     }
-    return writes.stream().anyMatch(write -> storesJob(invocation, write));
+    return writes.stream().anyMatch(write -> storesJob(invocation, write, level));
   }
 
-  private boolean storesJob(Invocation invocation, BulkStep write) {
+  private boolean storesJob(Invocation invocation, BulkStep write, int level) {
     if (!write.namespace().equals(Job.STORED)) {
       return false;
     }
     return switch (write) {
       case BulkStep.Insert insert ->
           insert.documents().stream().anyMatch(job -> isAccepted(invocation, job));
-      case BulkStep.Update update -> update.statement().upsert() || changesBelowLevel();
+      case BulkStep.Update update -> update.statement().upsert() || changesBelow(level);
       case BulkStep.Delete delete -> false;
     };
   }
@@ -134,8 +141,8 @@ public record JobStep(
   }
 
   /** Once the data have the level, changing a job needs no majority, which may be missing. */
-  private boolean changesBelowLevel() {
-    return Targets.exists(data, Job.STORED) && StoredLevel.read(data.engine()) < FeatureLevel.LINKS;
+  private boolean changesBelow(int level) {
+    return Targets.exists(data, Job.STORED) && StoredLevel.read(data.engine()) < level;
   }
 
   private static boolean isAccepted(Invocation invocation, Doc job) {

@@ -85,6 +85,16 @@ class ValidatorsTest {
   }
 
   @Test
+  void withTheActionErrorAndLogItIsRefusedAndLogged() {
+    node.ok("{collMod: 'c', validationAction: 'errorAndLog'}");
+    assertThat(run("{insert: 'c', documents: [{n: -1}]}").has("writeErrors")).isTrue();
+    assertThat(invalid()).isZero();
+    assertThat(node.process().events())
+        .filteredOn(event -> event.toString().contains("comparison failed"))
+        .hasSize(1);
+  }
+
+  @Test
   void theLevelSaysWhichWritesAreChecked() {
     node.ok("{insert: 'c', documents: [{_id: 9, n: -1}]" + BYPASS);
     String ofInvalid = "{update: 'c', updates: [{q: {_id: 9}, u: {$inc: {n: -1}}}]}";
