@@ -178,6 +178,12 @@
       </dependency>
       <dependency>
         <groupId>io.tapdb</groupId>
+        <artifactId>tapdb-engine</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.tapdb</groupId>
         <artifactId>tapdb-election</artifactId>
         <version>${project.version}</version>
       </dependency>

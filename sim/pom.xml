@@ -24,6 +24,10 @@
       <artifactId>tapdb-replica</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-search</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -64,6 +68,7 @@
                     <include>io.tapdb:tapdb-flowcontrol</include>
                     <include>io.tapdb:tapdb-mirrorreads</include>
                     <include>io.tapdb:tapdb-replica</include>
+                    <include>io.tapdb:tapdb-search</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -82,6 +82,7 @@ nav:
       - docs/operate/failover.md
       - docs/operate/syncing.md
       - docs/operate/upgrading.md
+      - docs/operate/search.md
       - docs/operate/damage.md
       - docs/operate/disk-and-memory.md
       - docs/operate/slow-queries.md

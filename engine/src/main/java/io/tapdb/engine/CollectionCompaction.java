@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
 import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.oplog.OpTime;
@@ -14,9 +17,12 @@ public final class CollectionCompaction {
   private final DataSet set;
   private final StableStore disk;
   private final List<Integer> tables;
+  private final Supplier<BooleanSupplier> merge;
+  private volatile BooleanSupplier merged = () -> true;
   private volatile OpTime sealed;
 
-  CollectionCompaction(DataSet set, StableStore disk, List<Integer> tables) {
+  CollectionCompaction(DataSet set, StableStore disk, List<Integer> tables, Supplier<BooleanSupplier> merge) {
+    this.merge = merge;
     this.set = set;
     this.disk = disk;
     this.tables = tables;
@@ -60,6 +66,12 @@ public final class CollectionCompaction {
   /** Begins to rewrite them, without what only unused history would still show. */
   public Compaction begin() {
     set.store().maintenance().dropUnusedHistory();
+    merged = merge.get();
     return disk.compact(tables);
+  }
+
+  /** Whether the merges of search indexes that {@link #begin} has started are over. */
+  public boolean isMerged() {
+    return merged.getAsBoolean();
   }
 }

@@ -87,7 +87,7 @@ public final class Engine implements AutoCloseable {
         new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
     this.indexBuilds = new IndexBuilds(ports.workers());
     this.catalogChanges = new CatalogChanges(sets, queries, indexBuilds, ports);
-    this.listings = new Listings(replicated, local, queries);
+    this.listings = new Listings(replicated, local, queries, search);
     this.expiry = new Expiry(replicated, local, queries);
     this.sessions = new SessionRecords(replicated);
     this.links = new Links(replicated, local, writes);

@@ -181,7 +181,7 @@ public final class EngineMaintenance {
           found.tables().stream().filter(table -> !Tables.isInMemory(table)).toList();
       local.lane().runBetweenWrites(localJournal::flushDeferred);
       return new CollectionCompaction(
-          set, set == local ? ports.localStore() : ports.stableStore(), onDisk);
+          set, set == local ? ports.localStore() : ports.stableStore(), onDisk, () -> search.compact(found));
     }
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.engine.searchindex.SearchIndexes;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
@@ -51,8 +53,10 @@ public final class Listings {
   private final DataSet replicated;
   private final DataSet local;
   private final Queries queries;
+  private final SearchIndexes search;
 
-  Listings(DataSet replicated, DataSet local, Queries queries) {
+  Listings(DataSet replicated, DataSet local, Queries queries, SearchIndexes search) {
+    this.search = search;
     this.replicated = replicated;
     this.local = local;
     this.queries = queries;
@@ -372,7 +376,10 @@ public final class Listings {
       Operation operation,
       BiConsumer<Namespace, DamagedDataException> met) {
     try {
-      return Validation.run(collection, readView, queries.parsing(operation));
+      Doc report = Validation.run(collection, readView, queries.parsing(operation));
+      return collection.searchIndexes().isEmpty() || !report.get("valid").bool()
+          ? report
+          : Validation.withSearchIndexes(report, collection, search.validate(readView, collection, operation));
     } catch (DamagedDataException unreadable) {
       if (DiskFullException.isReportedBy(unreadable.getMessage())) {
         throw new TapdbException(ErrorCode.OPERATION_FAILED, unreadable.getMessage());

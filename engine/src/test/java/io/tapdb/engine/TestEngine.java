@@ -88,6 +88,9 @@ public final class TestEngine {
           MemoryAccount.root("transactions", 68 << 20),
           MemoryAccount.root("reserve", 0));
 
+  /** Takes effect at the next {@link #restart}. */
+  public SearchIndexes.Setup search = SearchIndexes.Setup.none();
+
   public final HeapStableStore base = new HeapStableStore();
   public final List<Logged> log = new ArrayList<>();
   public final HeapStableStore localBase = new HeapStableStore();
@@ -203,7 +206,7 @@ public final class TestEngine {
                   fault -> {
                     throw new AssertionError("broken invariant", fault);
                   },
-                  SearchIndexes.Setup.none()),
+                  search),
               memory);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

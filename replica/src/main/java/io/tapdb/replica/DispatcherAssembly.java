@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.command.SearchLagStep;
+
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Admission;
 import io.tapdb.replica.command.AdmissionStep;
@@ -96,6 +98,11 @@ public final class DispatcherAssembly {
       steps.add(new TransactionStep(node.levels(), node.member()));
       steps.add(new TicketStep(node.requestHooks().flow()));
     }
+    steps.add(
+        new SearchLagStep(
+            () -> node.engine().search().summary(),
+            () -> node.parameters().flow.get().enabled(),
+            node.workers()));
     steps.add(new PlacementStep(queue, new IdleAttempts(node.workers(), node.clock()::nanos)));
     steps.addAll(lastSteps(node));
     return steps;

@@ -72,6 +72,7 @@ final class StatusSections {
     sections.add(new Section("querySettings", true, hooks.querySettings()::status));
     sections.add(new Section("queues", true, queues::write));
     sections.add(new Section("scrub", true, node.data().scrubs()::status));
+    sections.add(new Section("search", true, into -> search(node, into)));
     sections.add(new Section("security", true, node.process().transport()::status));
     sections.add(new Section("storageEngine", true, store::storageEngine));
     sections.add(new Section("store", true, store::store));
@@ -102,6 +103,11 @@ final class StatusSections {
     boolean isSound = node.data().damage().all().isEmpty();
     into.put("healing", (isSound ? Condition.Healing.NONE : node.healing()).toString())
         .put("healings", node.data().condition().healings().get());
+  }
+
+  private static void search(NodeContext node, DocWriter into) {
+    node.engine().search().summary().write(into);
+    node.data().searchCounts().write(into);
   }
 
   private static void disk(ProcessFacts.Disk disk, DocWriter into) {

@@ -62,6 +62,9 @@ public final class Main implements Callable<Integer> {
       description = "compares a time series collection of a set with an ordinary one")
   private boolean series;
 
+  @Option(names = "--search", description = "compares the searches of a set with scans")
+  private boolean search;
+
   @Option(names = "--compare", description = "the members of a set compare their data all the time")
   private boolean compare;
 
@@ -99,15 +102,15 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    boolean hasFeature = auth || links || backups || series || compare;
+    boolean hasFeature = auth || links || backups || series || search || compare;
     if (hasFeature && members == ALONE) {
-      String other = series ? "--series" : "--compare";
+      String other = series ? "--series" : search ? "--search" : "--compare";
       String option = auth ? "--auth" : links ? "--links" : backups ? "--backups" : other;
       System.err.println("tapdb sim: " + option + " needs a set: add --members N");
       return 2;
     }
     if (damage
-        && (members == ALONE || members == 1 || links || backups || series || compare || forming)) {
+        && (members == ALONE || members == 1 || links || backups || series || search || compare || forming)) {
       System.err.println(
           "tapdb sim: --damage needs --members N with N other than 1, and goes only with --auth");
       return 2;
@@ -157,6 +160,9 @@ public final class Main implements Callable<Integer> {
     }
     if (backups) {
       settings = settings.with(SetSimulation.Feature.BACKUPS);
+    }
+    if (search) {
+      settings = settings.with(SetSimulation.Feature.SEARCH);
     }
     if (series) {
       settings = settings.with(SetSimulation.Feature.SERIES);

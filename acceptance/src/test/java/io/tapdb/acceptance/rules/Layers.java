@@ -90,7 +90,7 @@ final class Layers {
     allowed.put("shell", Set.of("proto", "driver"));
     allowed.put("storage", with(logic, "replica"));
     allowed.put("tools", with(logic, "proto", "replica", "server", "driver", "shell", "storage"));
-    allowed.put("sim", with(logic, "replica"));
+    allowed.put("sim", with(logic, "replica", "search"));
     allowed.put("harness", Set.of("driver"));
     return allowed;
   }

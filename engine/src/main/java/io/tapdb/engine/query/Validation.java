@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import java.util.Map;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+
 import io.tapdb.document.Operation;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonCheck;
@@ -79,6 +82,23 @@ public final class Validation {
   public static List<String> errors(
       CollectionEntry collection, ReadView view, ParseContext parsing) {
     return errorsIn(run(collection, view, parsing));
+  }
+
+  /**
+   * Adds what is wrong with search indexes, by their names. The collection stays valid, since they
+   * are built again from it.
+   */
+  public static Doc withSearchIndexes(
+      Doc report, CollectionEntry collection, Map<String, String> flaws) {
+    List<String> warnings = report.get("warnings").doc().values(Value::string);
+    flaws.forEach(
+        (name, flaw) -> warnings.add("the search index '" + name + "' is built again: " + flaw));
+    DocWriter all = new DocWriter().copyAllBut(report, "warnings").putTexts("warnings", warnings);
+    all.openArray("searchIndexes");
+    for (SearchIndexEntry index : collection.searchIndexes()) {
+      all.addOpen().put("name", index.name()).put("valid", !flaws.containsKey(index.name())).close();
+    }
+    return all.close().build();
   }
 
   /** The damage in a report, each with the collection's name. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.engine.catalog.Trait;
+
 import io.tapdb.document.Operation;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ final class Indexer {
   private final LocalIndexes indexes;
   private final Queue<Trim> trims = new ConcurrentLinkedQueue<>();
   private volatile long writerBytes;
+  private volatile SearchSummary summary = SearchSummary.NONE;
+  private long summedUpAt;
 
   Indexer(Shared shared, LocalIndexes indexes) {
     this.shared = shared;
@@ -46,6 +50,11 @@ final class Indexer {
     }
     writerBytes =
         bufferBytes(writing) + writing.stream().mapToLong(each -> each.files().mergeBytes()).sum();
+    // without indexes there is no further pass
+    if (Math.abs(nowMillis - summedUpAt) >= shared.settings().refreshMillis() || indexes.areNone()) {
+      summedUpAt = nowMillis;
+      summary = SearchSummary.of(shared.catalogs().newest().having(Trait.SEARCHED), indexes);
+    }
     return more;
   }
 
@@ -81,6 +90,10 @@ final class Indexer {
       ChangeRows.trim(shared.store(), next.table(), next.upTo());
       trims.remove();
     }
+  }
+
+  SearchSummary summary() {
+    return summary;
   }
 
   /** What the writers took of the heap at the last pass. */

@@ -78,7 +78,12 @@ final class LocalIndex {
         work.run();
       }
     } catch (IndexFiles.Damaged damage) {
+      boolean isBuilding = feed.hasOpened() && !feed.isBuilt();
       rebuild(damage.getMessage());
+      if (isBuilding) {
+        // the next build may end the same way, so it waits
+        fail(damage);
+      }
     } catch (IOException failed) {
       fail(failed);
     }
@@ -285,7 +290,7 @@ final class LocalIndex {
       state.verify(operation);
       return null;
     } catch (IOException flaw) {
-      damaged(flaw.getMessage(), operation);
+      damaged(String.valueOf(flaw.getMessage()), operation);
       return String.valueOf(flaw.getMessage());
     } finally {
       state.release();
@@ -347,7 +352,8 @@ final class LocalIndex {
           feed.skipped(),
           state == null ? 0 : state.diskBytes(),
           state == null ? 0 : state.segments(),
-          isMerging());
+          isMerging(),
+ feed.isBuilt() && behind);
     } finally {
       if (state != null) {
         state.release();
@@ -363,8 +369,9 @@ final class LocalIndex {
         guarded(feed::commit);
       }
       closed = true;
+      mergeWanted = false;
       feed.close();
-      overlay.replace(null, null);
+      overlay.close();
     } finally {
       lock.unlock();
     }

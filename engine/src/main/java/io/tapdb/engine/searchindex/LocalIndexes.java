@@ -84,6 +84,23 @@ final class LocalIndexes {
     return versions;
   }
 
+  /** The next index in the order of their files; null after the last. */
+  LocalIndex after(String name) {
+    Map.Entry<String, LocalIndex> next = open.higherEntry(name);
+    return next == null ? null : next.getValue();
+  }
+
+  /** The states of the {@link #versions}, and of one that is refused. */
+  List<VersionStatus> status(CollectionEntry collection, SearchIndexEntry index) {
+    List<VersionStatus> all = new ArrayList<>();
+    versions(collection, index).forEach(version -> all.add(version.status()));
+    String refusal = refusal(collection, index);
+    if (refusal != null) {
+      all.addFirst(new VersionStatus(index, false, refusal, 0, 0, 0, 0, 0, false, false));
+    }
+    return all;
+  }
+
   /** Why the newest version of an index cannot be opened; null if it can. */
   String refusal(CollectionEntry collection, SearchIndexEntry index) {
     return refused.get(new Subject(shared, collection, index).name());

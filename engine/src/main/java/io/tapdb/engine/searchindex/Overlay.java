@@ -40,6 +40,8 @@ final class Overlay {
   /** Null while there is none. */
   private State newest;
 
+  private boolean closed;
+
   Overlay(Subject subject) {
     this.subject = subject;
     this.settings = subject.shared().settings();
@@ -54,6 +56,12 @@ final class Overlay {
     }
     newest = searchable == null ? null : new State(searchable, marks);
     sharedBytes.addAndGet(searchable == null ? 0 : searchable.heapBytes());
+  }
+
+  /** Releases the newest state, and keeps no other from now on. */
+  synchronized void close() {
+    replace(null, null);
+    closed = true;
   }
 
   synchronized boolean hasState() {
@@ -85,7 +93,7 @@ final class Overlay {
     State from = retained();
     if (from != null) {
       long same = Math.min(from.marks().complete(), snapshot.timestamp());
-      if (subject.totals().changed() <= same || !settings.masksChanges()) {
+      if (subject.totals().changed() <= same) {
         return from.searchable();
       }
       from.searchable().release();
@@ -130,6 +138,9 @@ final class Overlay {
     List<Long> ids = new ArrayList<>();
     try (EntryCursor records = subject.recordsAfter(snapshot, 0)) {
       while (records.next()) {
+        if (ids.size() == settings.mostRecords()) {
+          throw tooMany();
+        }
         ids.add(Tables.recordId(records.key()));
       }
     }
@@ -137,14 +148,28 @@ final class Overlay {
   }
 
   private List<Long> differing(Marks marks, long at, boolean bounded) {
-    long upTo = Math.max(marks.newest(), at);
-    int enough = bounded ? settings.overlayRecords() : Integer.MAX_VALUE;
+    long upTo = settings.rules().masksLaterVersions() ? Math.max(marks.newest(), at) : at;
+    int enough = bounded ? settings.overlayRecords() : settings.mostRecords();
     ChangeRows changes = subject.changes(Math.min(marks.complete(), at), upTo, enough);
-    if (changes == null && !bounded) {
-      throw new TapdbException(
-          ErrorCode.SNAPSHOT_TOO_OLD, subject + " can no longer be read as of this snapshot");
+    if (changes != null && changes.upTo() == upTo) {
+      return changes.records();
     }
-    return changes == null || changes.upTo() < upTo ? null : changes.records();
+    if (bounded) {
+      return null;
+    }
+    throw changes == null || at < marks.complete()
+        ? new TapdbException(
+            ErrorCode.SNAPSHOT_TOO_OLD, subject + " can no longer be read as of this snapshot")
+        : tooMany();
+  }
+
+  private TapdbException tooMany() {
+    return new TapdbException(
+        ErrorCode.EXCEEDED_MEMORY_LIMIT,
+        subject
+            + " lacks more than "
+            + settings.mostRecords()
+            + " changes, because no majority has them yet or its files cannot be written");
   }
 
   private boolean fits(Searchable below, int records) {
@@ -160,7 +185,7 @@ final class Overlay {
     long more = made.heapBytes() - (from == null ? 0 : from.searchable().heapBytes());
     boolean isNewer =
         Objects.equals(newest, from) && (from == null || at >= from.marks().complete());
-    if (!isNewer || sharedBytes.get() + more > settings.heapBytes()) {
+    if (closed || !isNewer || sharedBytes.get() + more > settings.heapBytes()) {
       return false;
     }
     made.retain();

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.Optional;
+import io.tapdb.engine.catalog.ReadView;
+import java.util.TreeMap;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -142,18 +148,53 @@ public final class SearchIndexes implements AutoCloseable {
 
   /** The versions of an index on this member, newest first; none if it has been dropped. */
   public List<VersionStatus> status(CollectionEntry collection, SearchIndexEntry index) {
-    List<VersionStatus> versions = new ArrayList<>();
-    indexes.versions(collection, index).forEach(version -> versions.add(version.status()));
-    String refusal = indexes.refusal(collection, index);
-    if (refusal != null) {
-      versions.addFirst(new VersionStatus(index, false, refusal, 0, 0, 0, 0, 0, false));
-    }
-    return versions;
+    return indexes.status(collection, index);
   }
 
-  /** The collections that have search indexes. */
-  public Collection<CollectionEntry> collections() {
-    return shared.catalogs().newest().having(Trait.SEARCHED);
+  /** The state of all indexes, at most a few seconds old; it reads nothing. */
+  public SearchSummary summary() {
+    return indexer.summary();
+  }
+
+  /**
+   * Compares the indexes of a collection with its records, and has those built again that differ.
+   *
+   * @return what is wrong, by the names of the indexes
+   */
+  public Map<String, String> validate(ReadView view, CollectionEntry collection, Operation operation) {
+    Map<String, String> flaws = new TreeMap<>();
+    for (SearchIndexEntry index : collection.searchIndexes()) {
+      for (LocalIndex version : indexes.versions(collection, index)) {
+        IndexCheck.flaw(version, view.snapshot(), operation).ifPresent(flaw -> flaws.put(index.name(), flaw));
+      }
+    }
+    return flaws;
+  }
+
+  /** An index whose files were compared with their checksums, and their size. */
+  public record Scrubbed(String name, long bytes) {}
+
+  /** Checks the files of the next index after that name, and has it built again at a flaw. */
+  public Optional<Scrubbed> scrubAfter(String name) {
+    LocalIndex next = indexes.after(name);
+    if (next == null) {
+      return Optional.empty();
+    }
+    long bytes = next.status().diskBytes();
+    var unused = next.verify(Operation.UNSTOPPABLE);
+    return Optional.of(new Scrubbed(next.subject().name(), bytes));
+  }
+
+  /**
+   * Has the indexes of a collection merged as far as possible.
+   *
+   * @return tells whether that has ended
+   */
+  public BooleanSupplier compact(CollectionEntry collection) {
+    List<LocalIndex> all = new ArrayList<>();
+    collection.searchIndexes().forEach(index -> all.addAll(indexes.versions(collection, index)));
+    all.forEach(LocalIndex::compact);
+    return () -> all.stream().noneMatch(LocalIndex::isMerging);
   }
 
   /** What writers, shared overlays and synonyms take of the heap. */

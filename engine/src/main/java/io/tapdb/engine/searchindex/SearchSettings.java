@@ -12,7 +12,6 @@ package io.tapdb.engine.searchindex;
  * @param refreshMillis how often changes go into the files
  * @param commitMillis how often the files are made durable
  * @param trimRows how many rows of changes are worth their deletion
- * @param masksChanges false only in tests, which have to notice the stale results
  */
 public record SearchSettings(
     int overlayRecords,
@@ -22,12 +21,17 @@ public record SearchSettings(
     long refreshMillis,
     long commitMillis,
     int trimRows,
-    boolean masksChanges) {
+    IndexingRules rules) {
   /** The bounds for a heap of that size. */
   public static SearchSettings ofHeap(long heap) {
     long budget = Math.clamp(heap / 16, 8L << 20, 256L << 20);
     return new SearchSettings(
-        4096, Math.min(budget / 2, 16L << 20), budget, 32, 1000, 60_000, 10_000, true);
+        4096, Math.min(budget / 2, 16L << 20), budget, 32, 1000, 60_000, 10_000, IndexingRules.SOUND);
+  }
+
+  /** How many changed records a query holds at most, while the files cannot take them. */
+  int mostRecords() {
+    return 64 * overlayRecords;
   }
 
   /** Whether an overlay of that size is within the bounds. */

@@ -14,6 +14,9 @@ record Shared(
     SearchCounts counts) {
   /** The newest timestamp that can be read, and never be rolled back. */
   long stable() {
-    return Math.min(store.maintenance().stable().timestamp(), store.published().timestamp());
+    long published = store.published().timestamp();
+    return settings.rules().waitsForStable()
+        ? Math.min(store.maintenance().stable().timestamp(), published)
+        : published;
   }
 }

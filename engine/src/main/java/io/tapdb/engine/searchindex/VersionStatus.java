@@ -10,6 +10,7 @@ import io.tapdb.engine.catalog.SearchIndexEntry;
  * @param progress how much of its build is done, from 0 to 1
  * @param lagSeconds how far its files are behind the data; queries make up for that
  * @param skipped how often a document was left out since the data were opened
+ * @param busy whether the indexer has more to do for it than it can at once
  */
 public record VersionStatus(
     SearchIndexEntry index,
@@ -20,7 +21,7 @@ public record VersionStatus(
     long skipped,
     long diskBytes,
     int segments,
-    boolean merging) {
+    boolean merging, boolean busy) {
   /** The word for it in {@code $listSearchIndexes}. */
   public String status() {
     if (queryable) {

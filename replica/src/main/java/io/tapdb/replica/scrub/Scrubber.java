@@ -48,6 +48,7 @@ public final class Scrubber {
   // the following fields belong to the one step that runs at a time
 
   private FileWalk walk;
+  private SearchWalk searchWalk;
   private long requestsAtWalk;
 
   /** Over what was found damaged before the start, so that a restart hides nothing. */
@@ -168,7 +169,8 @@ public final class Scrubber {
       pass = beginOrResume();
     }
     long began = ports.clock().nanos();
-    Optional<FileWalk.Progress> progress = walk.step();
+    Optional<FileWalk.Progress> progress = searchWalk.step();
+    progress = progress.isPresent() ? progress : walk.step();
     long pause = pauseAfter(progress, began, pass.requested());
     progress.ifPresent(made -> note(pass, made));
     return pause;
@@ -182,6 +184,7 @@ public final class Scrubber {
     if (walk == null || walk.isDone() || requestsAtWalk != requests) {
       release();
       walk = new FileWalk(files, ports.clock(), pass.reached(), any -> true);
+      searchWalk = new SearchWalk(files.data());
       requestsAtWalk = requests;
     }
     return pass;

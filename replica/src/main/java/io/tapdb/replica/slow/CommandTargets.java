@@ -14,7 +14,8 @@ final class CommandTargets {
           ackReader aggregate cloneCollectionAsCapped collMod collStats collstats compact
           convertToCapped count countExpired create createIndexes createReader createSearchIndexes
           delete deleteIndexes distinct drop dropIndexes dropReader dropSearchIndex find
-          findAndModify findandmodify getMore insert killCursors listIndexes planCacheClear
+          findAndModify findandmodify getMore insert killCursors listIndexes
+          listSearchIndexes planCacheClear
           planCacheClearFilters planCacheListFilters planCacheSetFilter reIndex replicationReport
           setIndexCommitQuorum skipReplicationTask startReplication stopReplication update
           updateSearchIndex validate

@@ -47,6 +47,15 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
         fields.bytes(), fields.offset(), fields.length(), HASH_SEED)[0];
   }
 
+  /** Whether the schema makes anything of a record; Lucene may still refuse that. */
+  boolean hasDocuments(Doc record) {
+    try {
+      return !schema.documents(record).isEmpty();
+    } catch (RuntimeException | StackOverflowError refused) {
+      return false;
+    }
+  }
+
   /**
    * Writes a record.
    *

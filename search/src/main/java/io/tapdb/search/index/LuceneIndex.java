@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
+import java.util.ArrayList;
+import org.apache.lucene.index.FieldInfos;
+import org.apache.lucene.index.IndexReader;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
@@ -39,6 +43,7 @@ public final class LuceneIndex implements IndexFiles {
   private Directory directory;
   private DirectoryReader reader;
   private LuceneState state;
+  private Doc committed = Doc.EMPTY;
   private volatile IndexWriter writer;
   private volatile long bufferBytes;
 
@@ -79,9 +84,21 @@ public final class LuceneIndex implements IndexFiles {
           Doc note = directories.has(name) ? CommitNotes.read(directory()) : Doc.EMPTY;
           if (!note.isEmpty()) {
             show(DirectoryReader.open(directory));
+            blocks.schema().opened(fieldNames(reader));
+          }
+          committed = note;
+          if (state.segments() > 1) {
+            // the restart may have ended a merge
+            writer().maybeMerge();
           }
           return note;
         });
+  }
+
+  private static List<String> fieldNames(IndexReader of) {
+    List<String> names = new ArrayList<>();
+    FieldInfos.getMergedFieldInfos(of).forEach(field -> names.add(field.name));
+    return names;
   }
 
   private Directory directory() throws IOException {
@@ -111,8 +128,6 @@ public final class LuceneIndex implements IndexFiles {
               .setMergeScheduler(directories.scheduler())
               .setRAMBufferSizeMB(Math.clamp(heapBytes >> 25, 4, 64));
       writer = new IndexWriter(directory(), config);
-      // a restart may have ended some
-      writer.maybeMerge();
     }
     return writer;
   }
@@ -179,8 +194,12 @@ public final class LuceneIndex implements IndexFiles {
     var unused =
         Failures.guard(
             () -> {
-              writer().setLiveCommitData(CommitNotes.of(note).entrySet());
-              return writer.commit();
+              if (!note.sameBytes(committed) || writer().hasUncommittedChanges()) {
+                writer().setLiveCommitData(CommitNotes.of(note).entrySet());
+                writer.commit();
+                committed = note;
+              }
+              return note;
             });
   }
 

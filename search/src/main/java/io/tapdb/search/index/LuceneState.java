@@ -147,7 +147,7 @@ final class LuceneState implements Searchable {
     OptionalLong hash = hashOf(recordId);
     return hash.isPresent()
         ? hash.getAsLong() == blocks.hash(record)
-        : Segment.onHeap(blocks, new TreeMap<>(Map.of(recordId, record))) == null;
+        : !blocks.hasDocuments(record) || Segment.onHeap(blocks, new TreeMap<>(Map.of(recordId, record))) == null;
   }
 
   @Override

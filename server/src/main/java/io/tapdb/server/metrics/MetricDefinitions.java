@@ -25,6 +25,7 @@ final class MetricDefinitions {
     memory(all);
     writeStops(all);
     damage(all);
+    search(all);
     all.add(
         MetricDefinition.gauge(
             "tapdb.backup.age.seconds",
@@ -68,6 +69,20 @@ final class MetricDefinitions {
             "tapdb.scrub.read.bytes", "scrub.bytesRead", "bytes read in search of damage"));
   }
 
+  private static void search(List<MetricDefinition> into) {
+    into.add(MetricDefinition.gauge("tapdb.search.indexes", "search.indexes", "search indexes"));
+    into.add(MetricDefinition.gauge("tapdb.search.indexes.building", "search.building", "those whose newest definition does not answer yet"));
+    into.add(MetricDefinition.gauge("tapdb.search.indexes.failed", "search.failed", "those that cannot be written"));
+    into.add(MetricDefinition.gauge("tapdb.search.disk.bytes", "search.diskBytes", "size of their files"));
+    into.add(MetricDefinition.gauge("tapdb.search.lag.seconds", "search.lagSeconds", "how far the files of the slowest are behind the data"));
+    into.add(MetricDefinition.counter("tapdb.search.queries", "search.queries", "searches"));
+    into.add(MetricDefinition.counter("tapdb.search.queries.indexing", "search.queriesThatIndexed", "searches that first had to index changes"));
+    into.add(MetricDefinition.counter("tapdb.search.documents.indexed", "search.documentsIndexed", "documents that the indexer has read"));
+    into.add(MetricDefinition.counter("tapdb.search.documents.skipped", "search.documentsSkipped", "documents that could not be indexed"));
+    into.add(MetricDefinition.counter("tapdb.search.rebuilds", "search.rebuilds", "indexes whose files were given up"));
+    into.add(MetricDefinition.counter("tapdb.search.failures", "search.failures", "failed writes of their files"));
+  }
+
   private static void writeStops(List<MetricDefinition> into) {
     for (WriteStop each : WriteStop.values()) {
       into.add(
@@ -94,6 +109,7 @@ final class MetricDefinitions {
             "accounts.reserve",
             "accounts.catalog",
             "accounts.queryStats",
+            "accounts.search",
             "accounts.versions",
             "accounts.recordCache",
             "accounts.collectionsInMemory",

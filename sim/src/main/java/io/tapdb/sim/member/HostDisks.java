@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.member;
 
+import io.tapdb.search.index.HeapDirectories;
+import io.tapdb.search.LuceneFiles;
+
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.engine.searchindex.SearchFiles;
+import io.tapdb.engine.searchindex.SearchSettings;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
@@ -19,25 +26,30 @@ import java.util.List;
 
 /** The data directory of a host; it outlives the processes that open it. */
 final class HostDisks {
+  private static final long SEARCH_HEAP_BYTES = 64 << 20;
+
   final MemoryDisk log = new MemoryDisk();
   final HeapStableStore base = new HeapStableStore();
   final RottingStore rotting = new RottingStore(base);
   private final HeapStableStore localBase = new HeapStableStore();
   private final HeapRollbackFiles rollbackFiles = new HeapRollbackFiles();
+  final HeapDirectories search = new HeapDirectories();
   boolean logDamaged;
   private int level;
   private int data;
 
   /** The stores, opened by a process that supports feature levels up to this one. */
-  StoreFiles stores(int knownLevel, UserRequests userRequests) {
-    return new Stores(new Mark(knownLevel), userRequests);
+  StoreFiles stores(int knownLevel, UserRequests userRequests, IndexingRules rules) {
+    return new Stores(new Mark(knownLevel), userRequests, rules);
   }
 
   private final class Stores implements StoreFiles {
     private final DirectoryMark mark;
     private final UserRequests userRequests;
+    private final IndexingRules rules;
 
-    Stores(DirectoryMark mark, UserRequests userRequests) {
+    Stores(DirectoryMark mark, UserRequests userRequests, IndexingRules rules) {
+      this.rules = rules;
       this.mark = mark;
       this.userRequests = userRequests;
     }
@@ -76,6 +88,17 @@ final class HostDisks {
     @Override
     public RecordCache cache() {
       return new HeapCache();
+    }
+
+    @Override
+    public SearchFiles searchFiles() {
+      return new LuceneFiles(search, SEARCH_HEAP_BYTES);
+    }
+
+    /** Small bounds and a slow indexer, so that a short run reaches every case. */
+    @Override
+    public SearchSettings searchSettings(long heapBytes) {
+      return new SearchSettings(24, 1 << 20, 4 << 20, 1, 2500, 4000, 20, rules);
     }
 
     @Override

@@ -187,7 +187,7 @@ public final class SimMember implements Endpoint {
             settings,
             new NodePorts(
                 syncsSlowly ? new SimDisk(disks.log, threads::goOnMeanwhile) : disks.log,
-                disks.stores(knownLevel, userRequests),
+                disks.stores(knownLevel, userRequests, world.strategies().indexing()),
                 HeapSpill::new,
                 clock,
                 world.random(),
@@ -350,6 +350,7 @@ public final class SimMember implements Endpoint {
   /** Fills the disk of the store, or frees it. */
   public void fillStoreDisk(boolean full) {
     disks.base.full(full);
+    disks.search.full(full);
   }
 
   /** The threads of the running node. */

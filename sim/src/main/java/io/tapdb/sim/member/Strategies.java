@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.member;
 
+import io.tapdb.engine.searchindex.IndexingRules;
+
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.SafetyRules;
@@ -19,6 +21,7 @@ import java.util.function.UnaryOperator;
  * @param beforeStart what happens to a disk while no node runs on it
  * @param receiving how a member receives requests
  * @param backups rules of the tool that takes backups
+ * @param indexing rules of search indexes
  */
 public record Strategies(
     Durability durability,
@@ -26,7 +29,8 @@ public record Strategies(
     TransactionStrategy transactions,
     BeforeStart beforeStart,
     UnaryOperator<Dispatcher> receiving,
-    BackupRules backups) {
+    BackupRules backups,
+    IndexingRules indexing) {
   /** Correct behavior. */
   public static final Strategies HONEST =
       new Strategies(
@@ -35,7 +39,7 @@ public record Strategies(
           reader -> TransactionRules.SOUND,
           disk -> {},
           UnaryOperator.identity(),
-          BackupRules.SOUND);
+          BackupRules.SOUND, IndexingRules.SOUND);
 
   /** The rules of transactions for one member. */
   public interface TransactionStrategy {
@@ -55,31 +59,36 @@ public record Strategies(
 
   /** Returns these strategies with another treatment of stopped disks. */
   public Strategies with(BeforeStart other) {
-    return new Strategies(durability, rules, transactions, other, receiving, backups);
+    return new Strategies(durability, rules, transactions, other, receiving, backups, indexing);
   }
 
   /** Returns these strategies with another way to receive requests. */
   public Strategies receiving(UnaryOperator<Dispatcher> other) {
-    return new Strategies(durability, rules, transactions, beforeStart, other, backups);
+    return new Strategies(durability, rules, transactions, beforeStart, other, backups, indexing);
   }
 
   /** Returns these strategies with another way to sync the log. */
   public Strategies with(Durability other) {
-    return new Strategies(other, rules, transactions, beforeStart, receiving, backups);
+    return new Strategies(other, rules, transactions, beforeStart, receiving, backups, indexing);
   }
 
   /** Returns these strategies with other rules. */
   public Strategies with(SafetyRules other) {
-    return new Strategies(durability, other, transactions, beforeStart, receiving, backups);
+    return new Strategies(durability, other, transactions, beforeStart, receiving, backups, indexing);
   }
 
   /** Returns these strategies with other rules of backups. */
   public Strategies with(BackupRules other) {
-    return new Strategies(durability, rules, transactions, beforeStart, receiving, other);
+    return new Strategies(durability, rules, transactions, beforeStart, receiving, other, indexing);
+  }
+
+  /** Returns these strategies with other rules of search indexes. */
+  public Strategies with(IndexingRules other) {
+    return new Strategies(durability, rules, transactions, beforeStart, receiving, backups, other);
   }
 
   /** Returns these strategies with other rules of transactions. */
   public Strategies transacting(TransactionStrategy other) {
-    return new Strategies(durability, rules, other, beforeStart, receiving, backups);
+    return new Strategies(durability, rules, other, beforeStart, receiving, backups, indexing);
   }
 }

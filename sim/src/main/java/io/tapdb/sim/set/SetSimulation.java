@@ -49,6 +49,8 @@ public final class SetSimulation {
     BACKUPS,
     /** A time series collection, and an ordinary one that gets the same writes. */
     SERIES,
+    /** A collection with search indexes, whose searches are compared with scans. */
+    SEARCH,
     /** The members compare their data all the time. */
     COMPARE,
     /** Stores, oplogs, votes and copies are damaged, and no operator helps. */
@@ -282,6 +284,7 @@ public final class SetSimulation {
     requireNone("Snapshots", set.snapshots.problems());
     requireNone("Causality", set.diaries.problems());
     requireNone("Streams", set.watchers.problems());
+    set.searches.ifPresent(client -> requireNone("SearchEqualsScan", client.problems()));
   }
 
   /**
@@ -342,7 +345,7 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
@@ -354,6 +357,7 @@ public final class SetSimulation {
             settings.has(Feature.LINKS) ? " --links" : "",
             settings.has(Feature.BACKUPS) ? " --backups" : "",
             settings.has(Feature.SERIES) ? " --series" : "",
+            settings.has(Feature.SEARCH) ? " --search" : "",
             settings.has(Feature.COMPARE) ? " --compare" : "",
             settings.has(Feature.DAMAGE) ? " --damage" : ""),
         cause);

@@ -85,6 +85,7 @@ final class SimSet {
   final Logins logins;
 
   private final Optional<SeriesWrites> series;
+  final Optional<Searches> searches;
 
   /** A set whose members are started with these further parameters. */
   SimSet(World world, String name, SetPlan plan, Map<String, String> parameters) {
@@ -135,6 +136,10 @@ final class SimSet {
         world.settings.has(SetSimulation.Feature.SERIES)
             ? Optional.of(new SeriesWrites(this))
             : Optional.empty();
+    this.searches =
+        world.settings.has(SetSimulation.Feature.SEARCH)
+            ? Optional.of(new Searches(this))
+            : Optional.empty();
     series.ifPresent(writes -> invariants.add(new SeriesEqualsTwin(timeline, coverage)));
   }
 
@@ -180,6 +185,7 @@ final class SimSet {
       watchers.begin();
     }
     series.ifPresent(SeriesWrites::begin);
+    searches.ifPresent(Searches::begin);
     injector.begin();
   }
 
@@ -189,6 +195,7 @@ final class SimSet {
     clients.forEach(SimClient::rest);
     watchers.rest();
     series.ifPresent(SeriesWrites::rest);
+    searches.ifPresent(Searches::rest);
   }
 
   /** Whether one of its hosts is at that place. */

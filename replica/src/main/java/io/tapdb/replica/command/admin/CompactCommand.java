@@ -139,7 +139,7 @@ public final class CompactCommand extends Command {
         }
         if (rewriting == null) {
           awaitFlush();
-        } else if (rewriting.isDone()) {
+        } else if (rewriting.isDone() && collection.isMerged()) {
           reply(invocation, false, Math.max(0, bytesBefore - collection.bytes()));
         } else {
           later();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
+import io.tapdb.replica.health.SearchFindings;
+
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
@@ -134,6 +136,7 @@ public final class ReplSetHealthCommand extends SetCommand {
     node.exposure().map(Exposure::finding).ifPresent(warnings::add);
     warnings.addAll(IssuerFindings.of(node.access().settings()));
     warnings.addAll(compared.warnings());
+    warnings.addAll(SearchFindings.of(node.engine().search().summary()));
     ProcessRemedies remedies = new ProcessRemedies(node.process().deployment().runBy());
     findings.replaceAll(remedies::addTo);
     warnings.replaceAll(remedies::addTo);

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.store.EntryCursor;
+import java.io.IOException;
+import io.tapdb.document.Operation;
+import java.util.Optional;
+import io.tapdb.engine.store.Snapshot;
+import io.tapdb.engine.store.Tables;
+
+/** Compares an index with the records of a snapshot. */
+final class IndexCheck {
+  private final Subject subject;
+  private final Snapshot snapshot;
+  private final Operation operation;
+  private long missing;
+  private long extra;
+
+  private IndexCheck(Subject subject, Snapshot snapshot, Operation operation) {
+    this.subject = subject;
+    this.snapshot = snapshot;
+    this.operation = operation;
+  }
+
+  /** What is wrong with an index that answers queries; it is then built again. */
+  static Optional<String> flaw(LocalIndex index, Snapshot snapshot, Operation operation) {
+    if (!index.answers(operation)) {
+      return Optional.empty();
+    }
+    String flaw = index.verify(operation);
+    if (flaw == null) {
+      try (OpenSearch open = OpenSearch.of(index, snapshot, operation)) {
+        flaw = open.read(new IndexCheck(index.subject(), snapshot, operation)::difference);
+      }
+      // after a drop no rows are put, so a difference means nothing
+      flaw = index.subject().present() == null ? null : flaw;
+      if (flaw != null) {
+        index.damaged(flaw, operation);
+      }
+    }
+    return Optional.ofNullable(flaw);
+  }
+
+  private String difference(Searchable state) throws IOException {
+    try (EntryCursor records = subject.recordsAfter(snapshot, 0)) {
+      while (records.next()) {
+        operation.meter().step();
+        missing += state.has(Tables.recordId(records.key()), new Doc(records.value())) ? 0 : 1;
+      }
+    }
+    state.records(
+        recordId -> {
+          operation.meter().step();
+          extra += subject.record(snapshot, recordId) == null ? 1 : 0;
+        });
+    return missing + extra == 0
+        ? null
+        : "it lacks " + missing + " documents, and has " + extra + " entries of deleted ones";
+  }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.searchindex;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.document.bson.DocWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import io.tapdb.document.Namespace;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+
+/**
+ * The state of all search indexes of a member, as the indexer last saw it.
+ *
+ * @param building the number of those whose newest version does not answer yet
+ * @param lagSeconds how far the files of the slowest are behind the data
+ * @param failed those that cannot be written
+ * @param overloaded the collections that are written faster than they are indexed, with their lag
+ *     in seconds
+ */
+public record SearchSummary(
+    int indexes,
+    int building,
+    long diskBytes,
+    long lagSeconds,
+    List<Failure> failed,
+    Map<Namespace, Long> overloaded) {
+  public static final SearchSummary NONE = new SearchSummary(0, 0, 0, 0, List.of(), Map.of());
+
+  /** From this lag on, a collection that the indexer cannot keep up with counts as overloaded. */
+  public static final long OVERLOAD_SECONDS = 60;
+
+  /** An index that cannot be written. */
+  public record Failure(Namespace collection, String index, String reason) {}
+
+  static SearchSummary of(Collection<CollectionEntry> collections, LocalIndexes local) {
+    int indexes = 0;
+    int building = 0;
+    long bytes = 0;
+    long lag = 0;
+    List<Failure> failed = new ArrayList<>();
+    Map<Namespace, Long> overloaded = new HashMap<>();
+    for (CollectionEntry collection : collections) {
+      for (SearchIndexEntry index : collection.searchIndexes()) {
+        List<VersionStatus> versions = local.status(collection, index);
+        indexes++;
+        building += versions.isEmpty() || versions.getFirst().queryable() ? 0 : 1;
+        versions.stream()
+            .filter(version -> version.failure() != null)
+            .findFirst()
+            .ifPresent(one -> failed.add(new Failure(collection.namespace(), index.name(), one.failure())));
+        for (VersionStatus version : versions) {
+          bytes += version.diskBytes();
+          lag = Math.max(lag, version.lagSeconds());
+          if (version.busy() && version.lagSeconds() >= OVERLOAD_SECONDS) {
+            overloaded.merge(collection.namespace(), version.lagSeconds(), Math::max);
+          }
+        }
+      }
+    }
+    return new SearchSummary(indexes, building, bytes, lag, failed, overloaded);
+  }
+
+  /** Writes the figures, as {@code serverStatus} shows them. */
+  public void write(DocWriter into) {
+    into.put("indexes", indexes)
+        .put("building", building)
+        .put("failed", failed.size())
+        .put("diskBytes", diskBytes)
+        .put("lagSeconds", lagSeconds);
+  }
+}

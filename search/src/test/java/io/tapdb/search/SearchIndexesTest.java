@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search;
+
+import org.apache.lucene.store.Directory;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.search.index.HeapDirectories;
+import org.apache.lucene.store.IOContext;
+import java.io.IOException;
+import org.apache.lucene.store.IndexInput;
+import org.apache.lucene.store.IndexOutput;
+import io.tapdb.engine.searchindex.IndexingRules;
+import java.util.stream.IntStream;
+import io.tapdb.document.bson.Json;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.document.Operation;
+import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.searchindex.SearchEvents;
+import org.junit.jupiter.api.Test;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.searchindex.VersionStatus;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Goal: the life of a search index on one member, with what can happen to its files. */
+class SearchIndexesTest {
+  private static final int MANY = 5 * SearchedEngine.OVERLAY_RECORDS;
+
+  private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
+  private final TestEngine test = engine.test;
+
+  private void insert(int from, int count) {
+    test.insert(
+        IntStream.range(from, from + count)
+            .mapToObj(id -> Json.parse("{_id: " + id + ", t: 'tea', u: 'urn'}"))
+            .toList());
+  }
+
+  private void built() {
+    insert(0, MANY);
+    engine.create("default", SearchedEngine.TEXT);
+    engine.settle();
+  }
+
+  @Test
+  void aSmallCollectionAnswersAtOnceAndALargeOneAfterItsBuild() {
+    insert(0, 3);
+    engine.create("default", SearchedEngine.TEXT);
+    assertThat(engine.found("tea")).hasSize(3);
+    assertThat(engine.directories.names()).as("nothing is stable yet").isEmpty();
+
+    engine.drop("default");
+    insert(3, MANY);
+    engine.create("default", SearchedEngine.TEXT);
+    assertThatThrownBy(() -> engine.found("tea")).hasMessageContaining("is being built");
+    engine.settle();
+    assertThat(engine.found("tea")).hasSize(3 + MANY);
+  }
+
+  @Test
+  void aQueryThatFindsTooManyChangesIndexesThem() {
+    built();
+    insert(MANY, MANY);
+    test.engine().maintenance().advanceStable(test.engine().published());
+    assertThat(engine.found("tea")).hasSize(2 * MANY);
+    assertThat(engine.count("queriesThatIndexed")).isOne();
+    assertThat(engine.count("documentsIndexed")).isEqualTo(2L * MANY);
+  }
+
+  @Test
+  void withoutAMajorityAQueryHoldsTheChangesUpToALimit() {
+    built();
+    insert(MANY, MANY);
+    assertThat(engine.found("tea")).hasSize(2 * MANY);
+    insert(2 * MANY, 100 * SearchedEngine.OVERLAY_RECORDS);
+    assertThatThrownBy(() -> engine.found("tea")).hasMessageContaining("no majority has them");
+    engine.settle();
+    assertThat(engine.found("tea")).hasSize(2 * MANY + 100 * SearchedEngine.OVERLAY_RECORDS);
+  }
+
+  @Test
+  void aWriteOfOtherFieldsLeavesTheFilesAsTheyAre() {
+    built();
+    VersionStatus before = engine.status("default").getFirst();
+    test.update("{_id: 1}", "{$set: {u: 'pot'}}", false, false);
+    engine.settle();
+    assertThat(engine.status("default")).containsExactly(before);
+    assertThat(engine.found("tea").get(1)).contains("pot");
+  }
+
+  @Test
+  void theOldDefinitionAnswersUntilTheNewIsBuiltAlsoAfterARestart() {
+    built();
+    String urns = "[{$search: {text: {path: 'u', query: 'urn'}}}]";
+    engine.update("default", "{mappings: {dynamic: true}}");
+    test.restart();
+    insert(MANY, 1);
+    assertThat(engine.found("tea")).hasSize(MANY + 1);
+    assertThat(engine.aggregate(urns, ReadAt.NEWEST)).isEmpty();
+    assertThat(engine.status("default")).extracting(VersionStatus::status).containsExactly("PENDING", "READY");
+
+    engine.settle();
+    assertThat(engine.aggregate(urns, ReadAt.NEWEST)).hasSize(MANY + 1);
+    assertThat(engine.directories.names()).hasSize(1);
+  }
+
+  @Test
+  void theFilesOutlastADropThatIsRolledBackButNotOneThatIsStable() {
+    built();
+    int kept = test.log.size();
+    engine.drop("default");
+    var unused = engine.work(SearchedEngine.REFRESH_MILLIS);
+    test.crash(kept);
+    assertThat(engine.found("tea")).hasSize(MANY);
+
+    test.drop();
+    engine.settle();
+    assertThat(engine.directories.names()).isEmpty();
+    assertThat(test.engine().search().areNone()).isTrue();
+  }
+
+  @Test
+  void laterBatchesShowTheDocumentsAsTheSearchFoundThem() {
+    built();
+    QueryCursor cursor = engine.open("[" + SearchedEngine.text("tea") + "]", ReadAt.NEWEST);
+    assertThat(cursor.nextDocument(Operation.UNSTOPPABLE)).isPresent();
+    cursor.detach();
+    test.update("{}", "{$set: {t: 'coffee'}}", true, false);
+    engine.settle();
+    test.flushAll();
+    test.advanceClock(3_600_000);
+    test.flushAll();
+    assertThat(test.drain(cursor)).hasSize(MANY - 1).allMatch(row -> row.contains("tea"));
+  }
+
+  @Test
+  void skipLimitAndCountAreTakenOver() {
+    built();
+    String search = "[" + SearchedEngine.text("tea");
+    assertThat(engine.aggregate(search + ", {$skip: 3}, {$limit: 2}]", ReadAt.NEWEST))
+        .isEqualTo(engine.found("tea").subList(3, 5));
+    assertThat(engine.aggregate(search + ", {$skip: 3}, {$count: 'n'}]", ReadAt.NEWEST))
+        .singleElement()
+        .asString()
+        .contains(Integer.toString(MANY - 3));
+  }
+
+  @Test
+  void rowsAreTrimmedAndFilesThatNeedThemAreBuiltAgain() throws IOException {
+    built();
+    String name = engine.directories.names().iterator().next();
+    HeapDirectories old = new HeapDirectories();
+    copy(engine.directories.open(name), old.open(name));
+    insert(MANY, MANY);
+    engine.settle();
+    test.flushAll();
+    test.advanceClock(3_600_000);
+    test.flushAll();
+    engine.settle();
+    test.flushAll();
+    assertThat(rows()).isOne();
+
+    engine.directories.delete(name);
+    copy(old.open(name), engine.directories.open(name));
+    test.restart();
+    engine.settle();
+    assertThat(engine.events).contains(SearchEvents.Kind.REBUILDING);
+    assertThat(engine.found("tea")).hasSize(2 * MANY);
+  }
+
+  private int rows() {
+    int table = engine.collection().searchIndex("default").table();
+    int count = 0;
+    try (ReadView view = test.engine().links().readView(LinkId.of(""), ReadAt.NEWEST);
+        EntryCursor rows = view.snapshot().scan(table, KeyRange.ALL, false)) {
+      while (rows.next()) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  private static void copy(Directory from, Directory to) throws IOException {
+    for (String file : from.listAll()) {
+      to.copyFrom(from, file, file, IOContext.DEFAULT);
+    }
+  }
+
+  @Test
+  void anyDamagedFileMeansARebuild() throws IOException {
+    built();
+    Directory files = engine.directories.open(engine.directories.names().iterator().next());
+    int count = files.listAll().length;
+    for (int i = 0; i < count; i++) {
+      files = engine.directories.open(engine.directories.names().iterator().next());
+      flipABit(files, files.listAll()[i]);
+      test.restart();
+      engine.settle();
+      assertThat(test.engine().search().scrubAfter("")).isPresent();
+      engine.settle();
+      assertThat(engine.count("rebuilds")).isEqualTo(i + 1L);
+      assertThat(engine.found("tea")).hasSize(MANY);
+    }
+  }
+
+  private static void flipABit(Directory files, String name) throws IOException {
+    byte[] bytes = new byte[(int) files.fileLength(name)];
+    try (IndexInput in = files.openInput(name, IOContext.READONCE)) {
+      in.readBytes(bytes, 0, bytes.length);
+    }
+    // Lucene pads the parts of a compound file, and checks only the parts
+    for (int at = bytes.length / 2; at < bytes.length / 2 + Long.BYTES; at++) {
+      bytes[at] = (byte) (bytes[at] ^ 1);
+    }
+    files.deleteFile(name);
+    try (IndexOutput out = files.createOutput(name, IOContext.DEFAULT)) {
+      out.writeBytes(bytes, bytes.length);
+    }
+  }
+
+  @Test
+  void aFullDiskStopsNeitherWritesNorSearches() {
+    built();
+    engine.directories.full(true);
+    insert(MANY, MANY);
+    engine.settle();
+    assertThat(test.engine().search().summary().failed().getFirst().reason()).contains("No space left");
+    assertThat(engine.found("tea")).hasSize(2 * MANY);
+
+    engine.directories.full(false);
+    engine.settle();
+    assertThat(test.engine().search().summary().failed()).isEmpty();
+    test.restart();
+    assertThat(engine.found("tea")).hasSize(2 * MANY);
+    assertThat(engine.count("rebuilds")).isZero();
+  }
+
+  @Test
+  void idleIndexesHoldNoMemory() {
+    IntStream.range(0, 5).forEach(each -> engine.create("i" + each, SearchedEngine.TEXT));
+    engine.create("default", SearchedEngine.TEXT);
+    insert(0, 3);
+    assertThat(engine.found("tea")).hasSize(3);
+    assertThat(test.engine().search().heapBytes()).isPositive();
+    engine.settle();
+    assertThat(test.engine().search().heapBytes()).isZero();
+    assertThat(test.engine().search().summary().indexes()).isEqualTo(6);
+  }
+}

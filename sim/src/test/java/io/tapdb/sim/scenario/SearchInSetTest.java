@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.replica.level.FeatureLevel;
+import java.util.stream.IntStream;
+import io.tapdb.document.bson.Json;
+import java.util.List;
+import java.util.Map;
+import io.tapdb.document.bson.Numbers;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Goal: search indexes are part of a set: its members, levels, streams, joins and reports. */
+class SearchInSetTest {
+  /** More than the members of the simulator can search without a build. */
+  private static final int DOCUMENTS = 40;
+
+  private static final String CREATE =
+      "{createSearchIndexes: 'c', indexes: [{definition: {mappings: {dynamic: true}}}]}";
+  private static final String TEA = "{$search: {text: {path: 't', query: 'tea'}}}";
+
+  private static void insert(TestMember member, int from, int count, String concern) {
+    List<String> documents =
+        IntStream.range(from, from + count).mapToObj(id -> "{_id: " + id + ", t: 'tea'}").toList();
+    member.ok("{insert: 'c', documents: " + documents + ", writeConcern: {w: " + concern + "}}");
+  }
+
+  private static Doc aggregate(TestMember member, String collection, String stages) {
+    return member.run(
+        "test",
+        ("{aggregate: '" + collection + "', pipeline: [" + stages + "], cursor: {},")
+            + " $readPreference: {mode: 'nearest'}}");
+  }
+
+  private static List<Doc> rows(TestMember member, String collection, String stages) {
+    Doc reply = aggregate(member, collection, stages);
+    assertThat(reply.has("cursor")).as(reply.toString()).isTrue();
+    return reply.get("cursor").doc().get("firstBatch").doc().documents();
+  }
+
+  private static void awaitQueryable(TestSet set) {
+    TestMember primary = set.primary();
+    for (int i = 0; i < 100 && !isQueryable(primary, set.members().size()); i++) {
+      set.advance(200);
+    }
+    assertThat(isQueryable(primary, set.members().size())).isTrue();
+  }
+
+  private static boolean isQueryable(TestMember member, int on) {
+    Doc index = rows(member, "c", "{$listSearchIndexes: {name: 'default'}}").getFirst();
+    return index.get("queryable").bool() && index.get("statusDetail").doc().size() == on;
+  }
+
+  private static TestSet indexed(int size) {
+    TestSet set = TestSet.of(size).initiate();
+    insert(set.primary(), 0, DOCUMENTS, "'majority'");
+    set.primary().ok(CREATE);
+    awaitQueryable(set);
+    return set;
+  }
+
+  private static long figure(TestMember member, String name) {
+    return Numbers.toLong(member.ok("admin", "{serverStatus: 1}").get("search").doc().get(name));
+  }
+
+  @Test
+  @Tag("full")
+  void aNewPrimaryAnswersAtOnceARollbackKeepsTheFilesAndAnInitialSyncBuildsThem() {
+    try (TestSet set = indexed(3)) {
+      TestMember former = set.primary();
+      set.advance(20_000);
+      set.isolate(former, true);
+      insert(former, DOCUMENTS, 5, "1");
+      assertThat(rows(former, "c", TEA)).hasSize(DOCUMENTS + 5);
+      set.stopWhen(() -> set.writable().filter(each -> !each.equals(former)).isPresent(), 60_000);
+      assertThat(rows(set.primary(), "c", TEA)).hasSize(DOCUMENTS);
+
+      set.isolate(former, false);
+      set.until(() -> !former.rolledBack().isEmpty() && former.state().isReadable(), 60_000);
+      assertThat(rows(former, "c", TEA)).hasSize(DOCUMENTS);
+      assertThat(figure(former, "documentsIndexed")).isEqualTo(DOCUMENTS);
+
+      former.kill();
+      former.wipe();
+      former.restart();
+      set.until(() -> former.state().isReadable(), 60_000);
+      awaitQueryable(set);
+      assertThat(rows(former, "c", TEA)).hasSize(DOCUMENTS);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void anIndexNeedsItsLevelOnAllMembersAndAMistakeDoesNotRaiseIt() {
+    try (TestSet set = TestSet.of(3).initiate("priority: 0")) {
+      TestMember primary = set.primary();
+      assertThat(primary.run("test", CREATE).get("code").int32()).isEqualTo(26);
+      insert(primary, 0, 1, "3");
+      assertThat(primary.run("test", CREATE.replace("true", "7")).get("code").int32()).isEqualTo(8);
+      assertThat(primary.markedLevel()).isLessThan(FeatureLevel.SEARCH_INDEXES);
+
+      set.member(2).kill();
+      set.member(2).restartKnowing(FeatureLevel.SEARCH_INDEXES - 1);
+      set.advance(5000);
+      assertThat(primary.run("test", CREATE).get("code").int32()).isEqualTo(238);
+      set.member(2).kill();
+      set.member(2).restartKnowing(FeatureLevel.SEARCH_INDEXES);
+      set.advance(5000);
+      primary.ok(CREATE);
+      assertThat(primary.markedLevel()).isEqualTo(FeatureLevel.SEARCH_INDEXES);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void theCommandsCheckNamesAndTypesAndAnIndexFollowsItsCollection() {
+    try (TestSet set = indexed(1)) {
+      TestMember node = set.primary();
+      assertThat(node.ok(CREATE).get("indexesCreated").toString())
+          .contains(rows(node, "c", "{$listSearchIndexes: {}}").getFirst().get("id").string());
+      String vectors = "{fields: [{type: 'vector', path: 'v', numDimensions: 2, similarity: 'cosine'}]}";
+      node.ok("{create: 'series', timeseries: {timeField: 't'}}");
+      Map.of(
+              CREATE.replace("true", "false"), 68,
+              CREATE.replace("'c'", "'series'"), 115,
+              CREATE.replace("{definition", "{type: 'Search', definition"), 2,
+              "{updateSearchIndex: 'c', name: 'default', definition: " + vectors + "}", 197,
+              "{updateSearchIndex: 'c', name: 'other', definition: {mappings: {}}}", 27,
+              "{dropSearchIndex: 'c', id: 'other'}", 27,
+              "{dropSearchIndex: 'c'}", 72)
+          .forEach(
+              (command, code) ->
+                  assertThat(node.run("test", command).get("code").int32()).as(command).isEqualTo(code));
+
+      node.ok("admin", "{renameCollection: 'test.c', to: 'test.d'}");
+      assertThat(rows(node, "d", TEA)).hasSize(DOCUMENTS);
+      assertThat(rows(node, "c", TEA)).isEmpty();
+      node.ok("{compact: 'd', force: true}");
+      assertThat(node.ok("{validate: 'd'}").get("searchIndexes").toString()).contains("true");
+      assertThat(rows(node, "d", "{$listSearchIndexes: {}}")).hasSize(1);
+      assertThat(node.documents("local", "oplog.rs").stream().filter(entry -> entry.contains("collMod")))
+          .allMatch(entry -> Json.parse(entry).get("op").string().equals("n"));
+      node.ok("{dropSearchIndex: 'd', name: 'default'}");
+      assertThat(rows(node, "d", TEA)).isEmpty();
+      set.advance(5000);
+      assertThat(figure(node, "indexes")).isZero();
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aSearchBeginsAPipelineAlsoInJoins() {
+    try (TestSet set = indexed(1)) {
+      TestMember node = set.primary();
+      node.ok("{insert: 'orders', documents: [{_id: 1, item: 7}, {_id: 2, item: 99}]}");
+      String join = "{$lookup: {from: 'c', as: 'a', localField: 'item', foreignField: '_id', pipeline: [";
+      assertThat(rows(node, "orders", join + TEA + "]}}"))
+          .extracting(row -> row.get("a").doc().size())
+          .containsExactly(1, 0);
+      assertThat(rows(node, "orders", "{$unionWith: {coll: 'c', pipeline: [" + TEA + ", {$limit: 3}]}}"))
+          .hasSize(5);
+      String meta = ", {$facet: {m: [{$replaceWith: '$$SEARCH_META'}, {$limit: 1}]}}";
+      assertThat(rows(node, "c", TEA + meta).toString()).contains("lowerBound", "" + DOCUMENTS);
+
+      node.ok("{create: 'all', viewOn: 'c', pipeline: []}");
+      node.ok("{create: 'some', viewOn: 'c', pipeline: [{$match: {_id: 1}}]}");
+      assertThat(rows(node, "all", TEA)).hasSize(DOCUMENTS);
+      assertThat(aggregate(node, "some", TEA).get("code").int32()).isEqualTo(40602);
+      assertThat(aggregate(node, "c", "{$limit: 1}, " + TEA).get("code").int32()).isEqualTo(40602);
+      assertThat(aggregate(node, "c", "{$facet: {a: [" + TEA + "]}}").get("code").int32()).isEqualTo(40600);
+    }
+  }
+
+}

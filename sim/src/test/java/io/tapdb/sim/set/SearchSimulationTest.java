@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.set;
+
+import io.tapdb.sim.report.Coverage;
+import io.tapdb.engine.searchindex.IndexingRules;
+import java.util.Set;
+import io.tapdb.sim.member.Strategies;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.sim.set.SetSimulation.Feature;
+/**
+ * Goal: under all faults, every search matches exactly the documents that a scan of its snapshot
+ * matches. Method: see {@link Searches}; members run Lucene on the heap, with a slow indexer.
+ */
+class SearchSimulationTest {
+  @Test
+  @Tag("full")
+  void everySearchEqualsAScan() {
+    Coverage total = new Coverage();
+    for (long seed = 1; seed <= Long.getLong("seeds", 3); seed++) {
+      total.add(SetSimulation.run(SetSimulation.Settings.of(seed).with(Feature.SEARCH)).coverage());
+    }
+    System.out.println("sim with search indexes: " + total);
+    assertThat(total.missing(Set.of(Coverage.Event.SEARCHED, Coverage.Event.SEARCHED_IN_TRANSACTION)))
+        .isEmpty();
+  }
+
+  @Test
+  @Tag("release")
+  void showingLaterVersionsToAnEarlierSnapshotIsFound() {
+    assertFound(
+        new IndexingRules() {
+          @Override
+          public boolean masksLaterVersions() {
+            return false;
+          }
+        });
+  }
+
+  private static void assertFound(IndexingRules rules) {
+    PlantedBugsTest.assertFound(
+        settings -> settings.with(Feature.SEARCH).withStrategies(Strategies.HONEST.with(rules)),
+        "SearchEqualsScan");
+  }
+}
