@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-
 import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The steps that give back the disk space of one collection and its indexes: {@link #seal}, a wait
@@ -21,7 +20,8 @@ public final class CollectionCompaction {
   private volatile BooleanSupplier merged = () -> true;
   private volatile OpTime sealed;
 
-  CollectionCompaction(DataSet set, StableStore disk, List<Integer> tables, Supplier<BooleanSupplier> merge) {
+  CollectionCompaction(
+      DataSet set, StableStore disk, List<Integer> tables, Supplier<BooleanSupplier> merge) {
     this.merge = merge;
     this.set = set;
     this.disk = disk;

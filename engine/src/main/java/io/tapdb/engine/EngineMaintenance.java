@@ -181,7 +181,10 @@ public final class EngineMaintenance {
           found.tables().stream().filter(table -> !Tables.isInMemory(table)).toList();
       local.lane().runBetweenWrites(localJournal::flushDeferred);
       return new CollectionCompaction(
-          set, set == local ? ports.localStore() : ports.stableStore(), onDisk, () -> search.compact(found));
+          set,
+          set == local ? ports.localStore() : ports.stableStore(),
+          onDisk,
+          () -> search.compact(found));
     }
   }
 

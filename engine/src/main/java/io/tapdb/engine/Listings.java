@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
-import io.tapdb.engine.searchindex.SearchIndexes;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
@@ -24,6 +22,7 @@ import io.tapdb.engine.query.CollectionDigest;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.Validation;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;
@@ -379,7 +378,8 @@ public final class Listings {
       Doc report = Validation.run(collection, readView, queries.parsing(operation));
       return collection.searchIndexes().isEmpty() || !report.get("valid").bool()
           ? report
-          : Validation.withSearchIndexes(report, collection, search.validate(readView, collection, operation));
+          : Validation.withSearchIndexes(
+              report, collection, search.validate(readView, collection, operation));
     } catch (DamagedDataException unreadable) {
       if (DiskFullException.isReportedBy(unreadable.getMessage())) {
         throw new TapdbException(ErrorCode.OPERATION_FAILED, unreadable.getMessage());

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
-import io.tapdb.replica.command.SearchLagStep;
-
 import io.tapdb.replica.command.Acknowledgement;
 import io.tapdb.replica.command.Admission;
 import io.tapdb.replica.command.AdmissionStep;
@@ -25,6 +23,7 @@ import io.tapdb.replica.command.ReplyTimes;
 import io.tapdb.replica.command.RequestEnd;
 import io.tapdb.replica.command.RequestQueue;
 import io.tapdb.replica.command.RunStep;
+import io.tapdb.replica.command.SearchLagStep;
 import io.tapdb.replica.command.SessionStep;
 import io.tapdb.replica.command.Step;
 import io.tapdb.replica.command.Steps;

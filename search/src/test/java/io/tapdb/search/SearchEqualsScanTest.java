@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
-import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.document.bson.Doc;
-import io.tapdb.engine.searchindex.IndexingRules;
-import io.tapdb.engine.link.LinkId;
-import java.util.stream.LongStream;
-import io.tapdb.document.Operation;
-import java.util.random.RandomGenerator;
-import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.session.SessionId;
-import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
-import io.tapdb.document.TapdbException;
-import org.junit.jupiter.api.Test;
-import io.tapdb.engine.TestEngine;
-import io.tapdb.engine.write.Transaction;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.engine.session.SessionId;
+import io.tapdb.engine.write.Transaction;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Goal: every search matches exactly the documents that a scan of its snapshot matches. Method:
@@ -65,7 +66,8 @@ class SearchEqualsScanTest {
   }
 
   private static void assertFound(IndexingRules rules) {
-    assertThatThrownBy(() -> LongStream.rangeClosed(1, 50).forEach(seed -> new Run(seed, rules).run()))
+    assertThatThrownBy(
+            () -> LongStream.rangeClosed(1, 50).forEach(seed -> new Run(seed, rules).run()))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("hits of");
   }
@@ -105,7 +107,8 @@ class SearchEqualsScanTest {
       }
       engine.directories.full(false);
       engine.settle();
-      Doc report = test.engine().listings().validate(TestEngine.COLL, Operation.UNSTOPPABLE, (a, b) -> {});
+      Doc report =
+          test.engine().listings().validate(TestEngine.COLL, Operation.UNSTOPPABLE, (a, b) -> {});
       assertThat(report.get("warnings").doc().values()).as("hits of validate").isEmpty();
       return compared;
     }
@@ -124,7 +127,8 @@ class SearchEqualsScanTest {
       } else if (choice < 50) {
         transact();
       } else if (choice < 62) {
-        stable = random.nextBoolean() ? test.log.size() : random.nextInt(stable, test.log.size() + 1);
+        stable =
+            random.nextBoolean() ? test.log.size() : random.nextInt(stable, test.log.size() + 1);
         test.engine().maintenance().advanceStable(test.log.get(stable - 1).opTime());
       } else if (choice < 85) {
         var unused = engine.work(random.nextInt(3000));
@@ -137,7 +141,8 @@ class SearchEqualsScanTest {
       } else if (choice < 97) {
         engine.directories.full(random.nextInt(3) == 0);
       } else if (choice < 99) {
-        engine.update("default", random.nextBoolean() ? SearchedEngine.TEXT : "{mappings: {dynamic: true}}");
+        engine.update(
+            "default", random.nextBoolean() ? SearchedEngine.TEXT : "{mappings: {dynamic: true}}");
       } else {
         engine.drop(random.nextBoolean() ? "default" : "vectors");
       }
@@ -162,10 +167,13 @@ class SearchEqualsScanTest {
     private void write() {
       int id = random.nextInt(DOCUMENTS);
       switch (random.nextInt(8)) {
-        case 0 -> test.update("{_id: {$gte: " + id + "}}", "{$set: {t: '" + word() + "'}}", true, false);
+        case 0 ->
+            test.update("{_id: {$gte: " + id + "}}", "{$set: {t: '" + word() + "'}}", true, false);
         case 1 -> test.update("{_id: {$lt: " + id + "}}", "{$inc: {n: 1}}", true, false);
         case 2 -> test.delete("{_id: {$mod: [10, " + id % 10 + "]}}", true);
-        default -> test.update("{_id: " + id + "}", "{v: [1, " + id + "], t: '" + word() + "'}", false, true);
+        default ->
+            test.update(
+                "{_id: " + id + "}", "{v: [1, " + id + "], t: '" + word() + "'}", false, true);
       }
     }
 
@@ -194,12 +202,18 @@ class SearchEqualsScanTest {
         if (exists(isText ? "default" : "vectors", at)) {
           assertThat(engine.aggregate("[" + search + "]", at))
               .as("hits of %s in seed %d", search, seed)
-              .containsExactlyInAnyOrderElementsOf(engine.aggregate("[{$match: {t: '" + word + "'}}]", at));
+              .containsExactlyInAnyOrderElementsOf(
+                  engine.aggregate("[{$match: {t: '" + word + "'}}]", at));
           compared++;
         }
       } catch (TapdbException refused) {
         assertThat(refused.getMessage())
-            .containsAnyOf("is being built", "no snapshot", "no longer be read", "has been dropped", "lacks more");
+            .containsAnyOf(
+                "is being built",
+                "no snapshot",
+                "no longer be read",
+                "has been dropped",
+                "lacks more");
       }
     }
 

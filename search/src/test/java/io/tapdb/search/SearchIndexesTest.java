@@ -1,28 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
-import org.apache.lucene.store.Directory;
-import io.tapdb.engine.store.EntryCursor;
-import io.tapdb.search.index.HeapDirectories;
-import org.apache.lucene.store.IOContext;
-import java.io.IOException;
-import org.apache.lucene.store.IndexInput;
-import org.apache.lucene.store.IndexOutput;
-import io.tapdb.engine.searchindex.IndexingRules;
-import java.util.stream.IntStream;
-import io.tapdb.document.bson.Json;
-import io.tapdb.engine.store.KeyRange;
-import io.tapdb.engine.link.LinkId;
-import io.tapdb.document.Operation;
-import io.tapdb.engine.request.QueryCursor;
-import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.searchindex.SearchEvents;
-import org.junit.jupiter.api.Test;
-import io.tapdb.engine.TestEngine;
-import io.tapdb.engine.searchindex.VersionStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Json;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.link.LinkId;
+import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.engine.searchindex.SearchEvents;
+import io.tapdb.engine.searchindex.VersionStatus;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.search.index.HeapDirectories;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
+import org.apache.lucene.store.IndexOutput;
+import org.junit.jupiter.api.Test;
 
 /** Goal: the life of a search index on one member, with what can happen to its files. */
 class SearchIndexesTest {
@@ -99,7 +100,9 @@ class SearchIndexesTest {
     insert(MANY, 1);
     assertThat(engine.found("tea")).hasSize(MANY + 1);
     assertThat(engine.aggregate(urns, ReadAt.NEWEST)).isEmpty();
-    assertThat(engine.status("default")).extracting(VersionStatus::status).containsExactly("PENDING", "READY");
+    assertThat(engine.status("default"))
+        .extracting(VersionStatus::status)
+        .containsExactly("PENDING", "READY");
 
     engine.settle();
     assertThat(engine.aggregate(urns, ReadAt.NEWEST)).hasSize(MANY + 1);
@@ -226,7 +229,8 @@ class SearchIndexesTest {
     engine.directories.full(true);
     insert(MANY, MANY);
     engine.settle();
-    assertThat(test.engine().search().summary().failed().getFirst().reason()).contains("No space left");
+    assertThat(test.engine().search().summary().failed().getFirst().reason())
+        .contains("No space left");
     assertThat(engine.found("tea")).hasSize(2 * MANY);
 
     engine.directories.full(false);

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
-import io.tapdb.engine.request.AggregateRequest;
-import java.util.ArrayList;
-import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.document.bson.DocWriter;
-import io.tapdb.search.index.HeapDirectories;
-import io.tapdb.engine.searchindex.IndexingRules;
-import io.tapdb.document.bson.Json;
-import java.util.List;
 import io.tapdb.document.Operation;
-import io.tapdb.engine.request.QueryCursor;
-import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.SearchCounts;
-import io.tapdb.engine.searchindex.SearchEvents;
-import io.tapdb.engine.define.SearchIndexChanges;
-import io.tapdb.engine.catalog.SearchIndexEntry;
-import io.tapdb.engine.searchindex.SearchIndexes;
-import io.tapdb.engine.searchindex.SearchSettings;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.TestEngine;
-import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.define.SearchIndexChanges;
+import io.tapdb.engine.request.AggregateRequest;
+import io.tapdb.engine.request.QueryCursor;
+import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.engine.searchindex.SearchCounts;
+import io.tapdb.engine.searchindex.SearchEvents;
+import io.tapdb.engine.searchindex.SearchIndexes;
+import io.tapdb.engine.searchindex.SearchSettings;
 import io.tapdb.engine.searchindex.VersionStatus;
 import io.tapdb.engine.write.WriteTask;
+import io.tapdb.search.index.HeapDirectories;
+import java.util.ArrayList;
+import java.util.List;
 
 /** An engine with a collection, Lucene on the heap, small bounds, and an indexer run by hand. */
 final class SearchedEngine {
@@ -45,7 +45,8 @@ final class SearchedEngine {
     test.search =
         new SearchIndexes.Setup(
             new LuceneFiles(directories, 64 << 20),
-            new SearchSettings(OVERLAY_RECORDS, 1 << 20, 4 << 20, 1, REFRESH_MILLIS, 2000, 10, rules),
+            new SearchSettings(
+                OVERLAY_RECORDS, 1 << 20, 4 << 20, 1, REFRESH_MILLIS, 2000, 10, rules),
             (kind, collection, index, detail) -> events.add(kind),
             counts);
     test.restart();
@@ -53,14 +54,22 @@ final class SearchedEngine {
   }
 
   void create(String name, String definition) {
-    String type = definition.startsWith("{fields") ? SearchSyntax.VECTOR_TYPE : SearchSyntax.TEXT_TYPE;
-    define(changes.create(List.of(new SearchIndexEntry("id" + ids++, name, type, Json.parse(definition), 0, 0, 0, 0))));
+    String type =
+        definition.startsWith("{fields") ? SearchSyntax.VECTOR_TYPE : SearchSyntax.TEXT_TYPE;
+    define(
+        changes.create(
+            List.of(
+                new SearchIndexEntry(
+                    "id" + ids++, name, type, Json.parse(definition), 0, 0, 0, 0))));
   }
 
   void update(String name, String definition) {
     define(
         changes.update(
-            new SearchIndexChanges.Choice(name, null), SearchSyntax.TEXT_TYPE, Json.parse(definition), 0));
+            new SearchIndexChanges.Choice(name, null),
+            SearchSyntax.TEXT_TYPE,
+            Json.parse(definition),
+            0));
   }
 
   void drop(String name) {
@@ -71,7 +80,9 @@ final class SearchedEngine {
     var unused =
         test.<R>await(
             listener ->
-                test.engine().catalogChanges().submit(TestEngine.COLL, change, Operation.UNSTOPPABLE, listener));
+                test.engine()
+                    .catalogChanges()
+                    .submit(TestEngine.COLL, change, Operation.UNSTOPPABLE, listener));
   }
 
   /** Lets that much time pass, and gives each index one turn. */

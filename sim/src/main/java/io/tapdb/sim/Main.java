@@ -110,7 +110,14 @@ public final class Main implements Callable<Integer> {
       return 2;
     }
     if (damage
-        && (members == ALONE || members == 1 || links || backups || series || search || compare || forming)) {
+        && (members == ALONE
+            || members == 1
+            || links
+            || backups
+            || series
+            || search
+            || compare
+            || forming)) {
       System.err.println(
           "tapdb sim: --damage needs --members N with N other than 1, and goes only with --auth");
       return 2;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
-
 /** {@code $literal}, which returns its argument unevaluated. */
 final class Literal {
   private Literal() {}

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import java.util.Map;
-import io.tapdb.engine.catalog.SearchIndexEntry;
-
 import io.tapdb.document.Operation;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonCheck;
@@ -15,6 +12,7 @@ import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.KeyMeter;
 import io.tapdb.engine.store.CollectionTotals;
@@ -25,6 +23,7 @@ import io.tapdb.engine.store.Tables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Validates one collection: every record must be a document and have all its keys in every index,
@@ -96,7 +95,10 @@ public final class Validation {
     DocWriter all = new DocWriter().copyAllBut(report, "warnings").putTexts("warnings", warnings);
     all.openArray("searchIndexes");
     for (SearchIndexEntry index : collection.searchIndexes()) {
-      all.addOpen().put("name", index.name()).put("valid", !flaws.containsKey(index.name())).close();
+      all.addOpen()
+          .put("name", index.name())
+          .put("valid", !flaws.containsKey(index.name()))
+          .close();
     }
     return all.close().build();
   }

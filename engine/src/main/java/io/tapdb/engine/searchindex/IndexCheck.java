@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.store.EntryCursor;
-import java.io.IOException;
-import io.tapdb.document.Operation;
-import java.util.Optional;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
+import java.io.IOException;
+import java.util.Optional;
 
 /** Compares an index with the records of a snapshot. */
 final class IndexCheck {

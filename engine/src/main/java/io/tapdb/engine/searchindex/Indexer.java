@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.engine.catalog.Trait;
-
 import io.tapdb.document.Operation;
+import io.tapdb.engine.catalog.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +50,8 @@ final class Indexer {
     writerBytes =
         bufferBytes(writing) + writing.stream().mapToLong(each -> each.files().mergeBytes()).sum();
     // without indexes there is no further pass
-    if (Math.abs(nowMillis - summedUpAt) >= shared.settings().refreshMillis() || indexes.areNone()) {
+    if (Math.abs(nowMillis - summedUpAt) >= shared.settings().refreshMillis()
+        || indexes.areNone()) {
       summedUpAt = nowMillis;
       summary = SearchSummary.of(shared.catalogs().newest().having(Trait.SEARCHED), indexes);
     }

@@ -353,7 +353,7 @@ final class LocalIndex {
           state == null ? 0 : state.diskBytes(),
           state == null ? 0 : state.segments(),
           isMerging(),
- feed.isBuilt() && behind);
+          feed.isBuilt() && behind);
     } finally {
       if (state != null) {
         state.release();

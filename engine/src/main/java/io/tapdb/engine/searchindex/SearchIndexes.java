@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import java.util.function.BooleanSupplier;
-import java.util.Map;
-import java.util.Optional;
-import io.tapdb.engine.catalog.ReadView;
-import java.util.TreeMap;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -15,15 +9,18 @@ import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.SearchIndexEntry;
-import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.store.HistoryHold;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.VersionStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The search indexes of one engine: for queries, the indexer and operators. Thread-safe. */
@@ -161,11 +158,13 @@ public final class SearchIndexes implements AutoCloseable {
    *
    * @return what is wrong, by the names of the indexes
    */
-  public Map<String, String> validate(ReadView view, CollectionEntry collection, Operation operation) {
+  public Map<String, String> validate(
+      ReadView view, CollectionEntry collection, Operation operation) {
     Map<String, String> flaws = new TreeMap<>();
     for (SearchIndexEntry index : collection.searchIndexes()) {
       for (LocalIndex version : indexes.versions(collection, index)) {
-        IndexCheck.flaw(version, view.snapshot(), operation).ifPresent(flaw -> flaws.put(index.name(), flaw));
+        IndexCheck.flaw(version, view.snapshot(), operation)
+            .ifPresent(flaw -> flaws.put(index.name(), flaw));
       }
     }
     return flaws;

@@ -26,7 +26,14 @@ public record SearchSettings(
   public static SearchSettings ofHeap(long heap) {
     long budget = Math.clamp(heap / 16, 8L << 20, 256L << 20);
     return new SearchSettings(
-        4096, Math.min(budget / 2, 16L << 20), budget, 32, 1000, 60_000, 10_000, IndexingRules.SOUND);
+        4096,
+        Math.min(budget / 2, 16L << 20),
+        budget,
+        32,
+        1000,
+        60_000,
+        10_000,
+        IndexingRules.SOUND);
   }
 
   /** How many changed records a query holds at most, while the files cannot take them. */

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import java.util.ArrayList;
 import java.util.Collection;
-import io.tapdb.engine.catalog.CollectionEntry;
-import io.tapdb.document.bson.DocWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.tapdb.document.Namespace;
-import io.tapdb.engine.catalog.SearchIndexEntry;
 
 /**
  * The state of all search indexes of a member, as the indexer last saw it.
@@ -50,7 +50,9 @@ public record SearchSummary(
         versions.stream()
             .filter(version -> version.failure() != null)
             .findFirst()
-            .ifPresent(one -> failed.add(new Failure(collection.namespace(), index.name(), one.failure())));
+            .ifPresent(
+                one ->
+                    failed.add(new Failure(collection.namespace(), index.name(), one.failure())));
         for (VersionStatus version : versions) {
           bytes += version.diskBytes();
           lag = Math.max(lag, version.lagSeconds());

@@ -21,7 +21,8 @@ public record VersionStatus(
     long skipped,
     long diskBytes,
     int segments,
-    boolean merging, boolean busy) {
+    boolean merging,
+    boolean busy) {
   /** The word for it in {@code $listSearchIndexes}. */
   public String status() {
     if (queryable) {

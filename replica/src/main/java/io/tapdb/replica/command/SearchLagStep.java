@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command;
 
-import java.util.function.BooleanSupplier;
-import java.util.Map;
 import io.tapdb.document.Namespace;
-import io.tapdb.replica.port.OperationTimes;
-import io.tapdb.engine.searchindex.SearchSummary;
-import java.util.Set;
-import java.util.function.Supplier;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.searchindex.SearchSummary;
+import io.tapdb.replica.port.OperationTimes;
 import io.tapdb.replica.port.Workers;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Delays the writes to a collection whose search indexes have fallen far behind, the longer the
@@ -30,12 +30,16 @@ public record SearchLagStep(Supplier<SearchSummary> search, BooleanSupplier isOn
       return true;
     }
     Map<Namespace, Long> overloaded = search.get().overloaded();
-    if (overloaded.isEmpty() || !WRITES.contains(invocation.spec().name()) || !isOn.getAsBoolean()) {
+    if (overloaded.isEmpty()
+        || !WRITES.contains(invocation.spec().name())
+        || !isOn.getAsBoolean()) {
       return true;
     }
     Value target = invocation.command().get(invocation.command().firstName());
     Long lag =
-        target.isString() ? overloaded.get(new Namespace(invocation.database(), target.string())) : null;
+        target.isString()
+            ? overloaded.get(new Namespace(invocation.database(), target.string()))
+            : null;
     if (lag == null) {
       return true;
     }

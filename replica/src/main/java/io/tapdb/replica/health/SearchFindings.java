@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.health;
 
-import io.tapdb.document.bson.DocWriter;
-import java.util.List;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.searchindex.SearchSummary;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Names the search indexes that need an operator. */
@@ -33,7 +33,10 @@ public final class SearchFindings {
             + " cannot be written: "
             + failure.reason()
             + ". Its searches get slower, and then fail",
-        new DocWriter().put("ns", failure.collection().toString()).put("index", failure.index()).build());
+        new DocWriter()
+            .put("ns", failure.collection().toString())
+            .put("index", failure.index())
+            .build());
   }
 
   private static Finding lagging(Namespace collection, long seconds) {

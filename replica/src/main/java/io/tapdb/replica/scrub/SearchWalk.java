@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.scrub;
 
+import io.tapdb.engine.searchindex.SearchIndexes;
+import io.tapdb.replica.data.NodeData;
 import java.util.ArrayList;
 import java.util.List;
-import io.tapdb.replica.data.NodeData;
 import java.util.Optional;
-import io.tapdb.engine.searchindex.SearchIndexes;
 
 /**
  * Goes through the search indexes of a node, and compares their files with their checksums. A
@@ -28,6 +28,8 @@ final class SearchWalk {
       var unused = data.use(() -> data.engine().search().scrubAfter(reached).ifPresent(next::add));
     }
     reached = next.isEmpty() ? null : next.getFirst().name();
-    return next.stream().findFirst().map(index -> new FileWalk.Progress(index.bytes(), null, false));
+    return next.stream()
+        .findFirst()
+        .map(index -> new FileWalk.Progress(index.bytes(), null, false));
   }
 }

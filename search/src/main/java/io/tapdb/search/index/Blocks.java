@@ -14,6 +14,7 @@ import org.apache.lucene.document.Document;
 import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.util.StringHelper;
 
 /**
@@ -23,12 +24,17 @@ import org.apache.lucene.util.StringHelper;
 record Blocks(SearchDefinition definition, IndexSchema schema) {
   static final String HASH = "\0hash";
 
+  private static final int SEGMENTS_PER_TIER = 4;
   private static final int HASH_SEED = 0x7a9db;
 
   /** Settings for a writer of this index. */
   IndexWriterConfig config(WriterUse use) {
     IndexWriterConfig config = new IndexWriterConfig(schema.analyzer());
     config.setSimilarity(schema.similarity());
+    // each refresh adds a segment that every search has to visit, so they are merged sooner than
+    // usual
+    config.setMergePolicy(
+        new TieredMergePolicy().setSegmentsPerTier(SEGMENTS_PER_TIER).setFloorSegmentMB(1));
     schema.configure(config, use);
     // a refresh must not wait for merges, and a close must not commit
     return config.setMaxFullFlushMergeWaitMillis(0).setCommitOnClose(false);
@@ -56,6 +62,25 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
     }
   }
 
+  private List<Document> block(long recordId, Doc record, long hash) {
+    List<Document> block = schema.documents(record);
+    for (Document document : block) {
+      RecordField.addTo(document, recordId);
+      document.add(new NumericDocValuesField(HASH, hash));
+    }
+    return block;
+  }
+
+  /** A record as a segment of its own; null if that is left to a writer. */
+  SingleReader single(long recordId, Doc record) {
+    try {
+      List<Document> block = block(recordId, record, hash(record));
+      return block.size() == 1 ? SingleReader.of(block.getFirst(), schema) : null;
+    } catch (RuntimeException | StackOverflowError refused) {
+      return null;
+    }
+  }
+
   /**
    * Writes a record.
    *
@@ -66,11 +91,7 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
       throws IOException {
     String refusal = null;
     try {
-      List<Document> block = schema.documents(record);
-      for (Document document : block) {
-        RecordField.addTo(document, recordId);
-        document.add(new NumericDocValuesField(HASH, hash));
-      }
+      List<Document> block = block(recordId, record, hash);
       if (!block.isEmpty()) {
         writer.updateDocuments(replaces ? RecordField.term(recordId) : null, block);
         return null;

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
-import java.util.ArrayList;
-import org.apache.lucene.index.FieldInfos;
-import org.apache.lucene.index.IndexReader;
-
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
@@ -13,11 +9,14 @@ import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.FieldInfos;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.SegmentCommitInfo;

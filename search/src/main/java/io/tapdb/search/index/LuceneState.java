@@ -41,6 +41,9 @@ final class LuceneState implements Searchable {
   /** No query indexes more than this again. */
   private static final long MAX_REPEATED_BYTES = 128 << 10;
 
+  /** So many records are segments of their own before a writer makes one of them all. */
+  private static final int MAX_SINGLES = 12;
+
   private final Blocks blocks;
 
   /** Null for a state without files. */
@@ -92,11 +95,27 @@ final class LuceneState implements Searchable {
     List<Segment> next = new ArrayList<>(segments);
     hidden.forEach((number, documents) -> next.set(number, next.get(number).hiding(documents)));
     next.removeIf(segment -> segment.liveCount() == 0);
-    if (!added.isEmpty()) {
+    if (!added.isEmpty() && !appendSingly(added, next)) {
       append(added, next);
     }
     retain();
     return added.isEmpty() && hidden.isEmpty() ? this : new LuceneState(blocks, files, next);
+  }
+
+  /** Adds a segment for each record, unless one needs a writer or they would be too many. */
+  private boolean appendSingly(SortedMap<Long, Doc> added, List<Segment> to) throws IOException {
+    if (to.stream().filter(Segment::isSingle).count() + added.size() > MAX_SINGLES) {
+      return false;
+    }
+    List<Segment> singles = new ArrayList<>();
+    for (Map.Entry<Long, Doc> each : added.entrySet()) {
+      Segment single = Segment.single(blocks, each.getKey(), each.getValue());
+      if (single == null) {
+        return false;
+      }
+      singles.add(single);
+    }
+    return to.addAll(singles);
   }
 
   private void append(SortedMap<Long, Doc> added, List<Segment> to) throws IOException {
@@ -117,6 +136,9 @@ final class LuceneState implements Searchable {
   }
 
   private static boolean isTakenIn(Segment last, long bytes) {
+    if (last.isSingle()) {
+      return true;
+    }
     return last.records() != null
         && last.recordBytes() <= Math.max(SMALL_BYTES, bytes)
         && last.recordBytes() + bytes <= MAX_REPEATED_BYTES;
@@ -147,7 +169,8 @@ final class LuceneState implements Searchable {
     OptionalLong hash = hashOf(recordId);
     return hash.isPresent()
         ? hash.getAsLong() == blocks.hash(record)
-        : !blocks.hasDocuments(record) || Segment.onHeap(blocks, new TreeMap<>(Map.of(recordId, record))) == null;
+        : !blocks.hasDocuments(record)
+            || Segment.onHeap(blocks, new TreeMap<>(Map.of(recordId, record))) == null;
   }
 
   @Override

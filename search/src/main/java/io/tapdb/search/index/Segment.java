@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexWriter;
@@ -49,6 +50,9 @@ record Segment(
     long heapBytes) {
   /** The readers of a segment on the heap, besides its files. */
   private static final int READER_BYTES = 8 << 10;
+
+  /** For a larger record, analysing it again later costs more than a writer does. */
+  private static final int MAX_SINGLE_BYTES = 16 << 10;
 
   /** A segment in the files. */
   static Segment of(LeafReader reader) throws IOException {
@@ -98,6 +102,22 @@ record Segment(
     }
     SegmentReader only = (SegmentReader) leaves.getFirst().reader();
     return of(only, records, bytes, READER_BYTES + bytes + only.getSegmentInfo().sizeInBytes());
+  }
+
+  /** Indexes one small record without a writer; null if it needs one. */
+  static Segment single(Blocks blocks, long recordId, Doc record) throws IOException {
+    int bytes = record.length();
+    SingleReader reader = bytes <= MAX_SINGLE_BYTES ? blocks.single(recordId, record) : null;
+    if (reader == null) {
+      return null;
+    }
+    SortedMap<Long, Doc> records = new TreeMap<>(Map.of(recordId, record));
+    return new Segment(
+        reader, null, 1, recordId, recordId, records, bytes, bytes + reader.heapBytes());
+  }
+
+  boolean isSingle() {
+    return reader instanceof SingleReader;
   }
 
   /** The live documents of a record; mostly none. */

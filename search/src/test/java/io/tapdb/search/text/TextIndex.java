@@ -13,6 +13,7 @@ import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.TextRequest;
+import io.tapdb.search.index.SingleReader;
 import io.tapdb.search.schema.RecordField;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,8 +27,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.NoMergePolicy;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.store.ByteBuffersDirectory;
@@ -37,13 +40,16 @@ import org.apache.lucene.store.ByteBuffersDirectory;
  * reverse and into several segments, so that no result can rest on Lucene's own order.
  */
 final class TextIndex implements SearchScope, AutoCloseable {
+  /** Some of the first records are segments of their own, as those just written are on a node. */
+  private static final int SINGLES_BELOW = 30;
+
   final TextSchema schema;
   final Map<String, List<Doc>> collections = new HashMap<>();
   Operation operation = Operation.UNSTOPPABLE;
   long wanted;
 
   private final List<Doc> records;
-  private final DirectoryReader reader;
+  private final IndexReader reader;
 
   TextIndex(String definition, String... documents) {
     this(definition, Stream.of(documents).map(Json::parse).toList());
@@ -56,18 +62,28 @@ final class TextIndex implements SearchScope, AutoCloseable {
         new IndexWriterConfig(schema.analyzer())
             .setSimilarity(schema.similarity())
             .setMergePolicy(NoMergePolicy.INSTANCE);
+    List<IndexReader> parts = new ArrayList<>();
     try (IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(), config)) {
       for (int id = records.size(); id > 0; id--) {
         List<Document> block = schema.documents(record(id));
         for (Document document : block) {
           RecordField.addTo(document, id);
         }
-        writer.addDocuments(block);
+        SingleReader single =
+            id % 3 == 0 && id < SINGLES_BELOW && block.size() == 1
+                ? SingleReader.of(block.getFirst(), schema)
+                : null;
+        if (single == null) {
+          writer.addDocuments(block);
+        } else {
+          parts.add(single);
+        }
         if (id == records.size() / 2 + 1) {
           writer.flush();
         }
       }
-      reader = DirectoryReader.open(writer);
+      parts.addFirst(DirectoryReader.open(writer));
+      reader = new MultiReader(parts.toArray(IndexReader[]::new));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -71,16 +71,44 @@ final class MetricDefinitions {
 
   private static void search(List<MetricDefinition> into) {
     into.add(MetricDefinition.gauge("tapdb.search.indexes", "search.indexes", "search indexes"));
-    into.add(MetricDefinition.gauge("tapdb.search.indexes.building", "search.building", "those whose newest definition does not answer yet"));
-    into.add(MetricDefinition.gauge("tapdb.search.indexes.failed", "search.failed", "those that cannot be written"));
-    into.add(MetricDefinition.gauge("tapdb.search.disk.bytes", "search.diskBytes", "size of their files"));
-    into.add(MetricDefinition.gauge("tapdb.search.lag.seconds", "search.lagSeconds", "how far the files of the slowest are behind the data"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.search.indexes.building",
+            "search.building",
+            "those whose newest definition does not answer yet"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.search.indexes.failed", "search.failed", "those that cannot be written"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.search.disk.bytes", "search.diskBytes", "size of their files"));
+    into.add(
+        MetricDefinition.gauge(
+            "tapdb.search.lag.seconds",
+            "search.lagSeconds",
+            "how far the files of the slowest are behind the data"));
     into.add(MetricDefinition.counter("tapdb.search.queries", "search.queries", "searches"));
-    into.add(MetricDefinition.counter("tapdb.search.queries.indexing", "search.queriesThatIndexed", "searches that first had to index changes"));
-    into.add(MetricDefinition.counter("tapdb.search.documents.indexed", "search.documentsIndexed", "documents that the indexer has read"));
-    into.add(MetricDefinition.counter("tapdb.search.documents.skipped", "search.documentsSkipped", "documents that could not be indexed"));
-    into.add(MetricDefinition.counter("tapdb.search.rebuilds", "search.rebuilds", "indexes whose files were given up"));
-    into.add(MetricDefinition.counter("tapdb.search.failures", "search.failures", "failed writes of their files"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.search.queries.indexing",
+            "search.queriesThatIndexed",
+            "searches that first had to index changes"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.search.documents.indexed",
+            "search.documentsIndexed",
+            "documents that the indexer has read"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.search.documents.skipped",
+            "search.documentsSkipped",
+            "documents that could not be indexed"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.search.rebuilds", "search.rebuilds", "indexes whose files were given up"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.search.failures", "search.failures", "failed writes of their files"));
   }
 
   private static void writeStops(List<MetricDefinition> into) {

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.member;
 
-import io.tapdb.search.index.HeapDirectories;
-import io.tapdb.search.LuceneFiles;
-
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchFiles;
 import io.tapdb.engine.searchindex.SearchSettings;
-
-import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.store.RecordCache;
@@ -21,6 +17,8 @@ import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.StoreFiles;
 import io.tapdb.replica.port.UserRequests;
 import io.tapdb.replica.sync.HeapRollbackFiles;
+import io.tapdb.search.LuceneFiles;
+import io.tapdb.search.index.HeapDirectories;
 import java.io.IOException;
 import java.util.List;
 

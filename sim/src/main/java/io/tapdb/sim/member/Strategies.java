@@ -2,7 +2,6 @@
 package io.tapdb.sim.member;
 
 import io.tapdb.engine.searchindex.IndexingRules;
-
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.SafetyRules;
@@ -39,7 +38,8 @@ public record Strategies(
           reader -> TransactionRules.SOUND,
           disk -> {},
           UnaryOperator.identity(),
-          BackupRules.SOUND, IndexingRules.SOUND);
+          BackupRules.SOUND,
+          IndexingRules.SOUND);
 
   /** The rules of transactions for one member. */
   public interface TransactionStrategy {
@@ -74,7 +74,8 @@ public record Strategies(
 
   /** Returns these strategies with other rules. */
   public Strategies with(SafetyRules other) {
-    return new Strategies(durability, other, transactions, beforeStart, receiving, backups, indexing);
+    return new Strategies(
+        durability, other, transactions, beforeStart, receiving, backups, indexing);
   }
 
   /** Returns these strategies with other rules of backups. */

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import java.util.ArrayList;
-import io.tapdb.engine.catalog.CollectionEntry;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import io.tapdb.sim.report.Coverage;
+import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.ErrorCode;
-import java.util.stream.IntStream;
 import io.tapdb.document.bson.Json;
-import java.util.List;
-import java.util.random.RandomGenerator;
-import io.tapdb.sim.member.SimMember;
-import java.util.UUID;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.sim.member.SimMember;
+import io.tapdb.sim.report.Coverage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A client that writes to a collection with search indexes, changes those, and searches it: on any
@@ -87,7 +87,11 @@ final class Searches {
 
   private void define() {
     String indexes =
-        "[{name: 'vectors', type: 'vectorSearch', definition: " + VECTORS + "}, {definition: " + TEXT + "}]";
+        "[{name: 'vectors', type: 'vectorSearch', definition: "
+            + VECTORS
+            + "}, {definition: "
+            + TEXT
+            + "}]";
     set.operator.send(
         target,
         "test",
@@ -181,7 +185,14 @@ final class Searches {
           default ->
               IntStream.range(id, id + 1 + random.nextInt(4))
                   .mapToObj(
-                      each -> "{q: {_id: " + each + "}, upsert: true, u: {v: [1, " + each + "], t: " + word() + "}}")
+                      each ->
+                          "{q: {_id: "
+                              + each
+                              + "}, upsert: true, u: {v: [1, "
+                              + each
+                              + "], t: "
+                              + word()
+                              + "}}")
                   .collect(Collectors.joining(", "));
         };
     return update == null
@@ -227,6 +238,10 @@ final class Searches {
   }
 
   private static List<String> values(List<Doc> rows, String field) {
-    return rows.stream().filter(row -> row.has(field)).map(row -> row.get(field).toString()).sorted().toList();
+    return rows.stream()
+        .filter(row -> row.has(field))
+        .map(row -> row.get(field).toString())
+        .sorted()
+        .toList();
   }
 }

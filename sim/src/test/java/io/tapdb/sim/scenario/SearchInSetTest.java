@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.level.FeatureLevel;
-import java.util.stream.IntStream;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.replica.level.FeatureLevel;
 import java.util.List;
 import java.util.Map;
-import io.tapdb.document.bson.Numbers;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Goal: search indexes are part of a set: its members, levels, streams, joins and reports. */
 class SearchInSetTest {
@@ -120,19 +121,29 @@ class SearchInSetTest {
       TestMember node = set.primary();
       assertThat(node.ok(CREATE).get("indexesCreated").toString())
           .contains(rows(node, "c", "{$listSearchIndexes: {}}").getFirst().get("id").string());
-      String vectors = "{fields: [{type: 'vector', path: 'v', numDimensions: 2, similarity: 'cosine'}]}";
+      String vectors =
+          "{fields: [{type: 'vector', path: 'v', numDimensions: 2, similarity: 'cosine'}]}";
       node.ok("{create: 'series', timeseries: {timeField: 't'}}");
       Map.of(
-              CREATE.replace("true", "false"), 68,
-              CREATE.replace("'c'", "'series'"), 115,
-              CREATE.replace("{definition", "{type: 'Search', definition"), 2,
-              "{updateSearchIndex: 'c', name: 'default', definition: " + vectors + "}", 197,
-              "{updateSearchIndex: 'c', name: 'other', definition: {mappings: {}}}", 27,
-              "{dropSearchIndex: 'c', id: 'other'}", 27,
-              "{dropSearchIndex: 'c'}", 72)
+              CREATE.replace("true", "false"),
+              68,
+              CREATE.replace("'c'", "'series'"),
+              115,
+              CREATE.replace("{definition", "{type: 'Search', definition"),
+              2,
+              "{updateSearchIndex: 'c', name: 'default', definition: " + vectors + "}",
+              197,
+              "{updateSearchIndex: 'c', name: 'other', definition: {mappings: {}}}",
+              27,
+              "{dropSearchIndex: 'c', id: 'other'}",
+              27,
+              "{dropSearchIndex: 'c'}",
+              72)
           .forEach(
               (command, code) ->
-                  assertThat(node.run("test", command).get("code").int32()).as(command).isEqualTo(code));
+                  assertThat(node.run("test", command).get("code").int32())
+                      .as(command)
+                      .isEqualTo(code));
 
       node.ok("admin", "{renameCollection: 'test.c', to: 'test.d'}");
       assertThat(rows(node, "d", TEA)).hasSize(DOCUMENTS);
@@ -140,7 +151,9 @@ class SearchInSetTest {
       node.ok("{compact: 'd', force: true}");
       assertThat(node.ok("{validate: 'd'}").get("searchIndexes").toString()).contains("true");
       assertThat(rows(node, "d", "{$listSearchIndexes: {}}")).hasSize(1);
-      assertThat(node.documents("local", "oplog.rs").stream().filter(entry -> entry.contains("collMod")))
+      assertThat(
+              node.documents("local", "oplog.rs").stream()
+                  .filter(entry -> entry.contains("collMod")))
           .allMatch(entry -> Json.parse(entry).get("op").string().equals("n"));
       node.ok("{dropSearchIndex: 'd', name: 'default'}");
       assertThat(rows(node, "d", TEA)).isEmpty();
@@ -155,11 +168,16 @@ class SearchInSetTest {
     try (TestSet set = indexed(1)) {
       TestMember node = set.primary();
       node.ok("{insert: 'orders', documents: [{_id: 1, item: 7}, {_id: 2, item: 99}]}");
-      String join = "{$lookup: {from: 'c', as: 'a', localField: 'item', foreignField: '_id', pipeline: [";
+      String join =
+          "{$lookup: {from: 'c', as: 'a', localField: 'item', foreignField: '_id', pipeline: [";
       assertThat(rows(node, "orders", join + TEA + "]}}"))
           .extracting(row -> row.get("a").doc().size())
           .containsExactly(1, 0);
-      assertThat(rows(node, "orders", "{$unionWith: {coll: 'c', pipeline: [" + TEA + ", {$limit: 3}]}}"))
+      assertThat(
+              rows(
+                  node,
+                  "orders",
+                  "{$unionWith: {coll: 'c', pipeline: [" + TEA + ", {$limit: 3}]}}"))
           .hasSize(5);
       String meta = ", {$facet: {m: [{$replaceWith: '$$SEARCH_META'}, {$limit: 1}]}}";
       assertThat(rows(node, "c", TEA + meta).toString()).contains("lowerBound", "" + DOCUMENTS);
@@ -169,8 +187,8 @@ class SearchInSetTest {
       assertThat(rows(node, "all", TEA)).hasSize(DOCUMENTS);
       assertThat(aggregate(node, "some", TEA).get("code").int32()).isEqualTo(40602);
       assertThat(aggregate(node, "c", "{$limit: 1}, " + TEA).get("code").int32()).isEqualTo(40602);
-      assertThat(aggregate(node, "c", "{$facet: {a: [" + TEA + "]}}").get("code").int32()).isEqualTo(40600);
+      assertThat(aggregate(node, "c", "{$facet: {a: [" + TEA + "]}}").get("code").int32())
+          .isEqualTo(40600);
     }
   }
-
 }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import io.tapdb.sim.report.Coverage;
-import io.tapdb.engine.searchindex.IndexingRules;
-import java.util.Set;
-import io.tapdb.sim.member.Strategies;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.sim.member.Strategies;
+import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.set.SetSimulation.Feature;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /**
  * Goal: under all faults, every search matches exactly the documents that a scan of its snapshot
  * matches. Method: see {@link Searches}; members run Lucene on the heap, with a slow indexer.
@@ -23,7 +24,8 @@ class SearchSimulationTest {
       total.add(SetSimulation.run(SetSimulation.Settings.of(seed).with(Feature.SEARCH)).coverage());
     }
     System.out.println("sim with search indexes: " + total);
-    assertThat(total.missing(Set.of(Coverage.Event.SEARCHED, Coverage.Event.SEARCHED_IN_TRANSACTION)))
+    assertThat(
+            total.missing(Set.of(Coverage.Event.SEARCHED, Coverage.Event.SEARCHED_IN_TRANSACTION)))
         .isEmpty();
   }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.replset;
 
-import io.tapdb.replica.health.SearchFindings;
-
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
@@ -24,6 +22,7 @@ import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.health.HealthReport;
 import io.tapdb.replica.health.IssuerFindings;
 import io.tapdb.replica.health.ProcessRemedies;
+import io.tapdb.replica.health.SearchFindings;
 import io.tapdb.replica.health.Symptoms;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.link.report.LinkHealth;
