@@ -196,7 +196,9 @@ public final class ParseCost {
     boolean stays =
         name.equals("$literal")
             || (name.equals("$documents") && !ExpressionText.mentions(operand, "$"));
-    return stays ? 0 : ofValue(operand) + (PATTERNS.contains(name) ? ofPattern(operand) : 0);
+    // the stage $search has the name of the words in $text, but is a tree like any other
+    boolean pattern = PATTERNS.contains(name) && !(name.equals("$search") && operand.isDocument());
+    return stays ? 0 : ofValue(operand) + (pattern ? ofPattern(operand) : 0);
   }
 
   private static long ofPath(String path) {

@@ -22,6 +22,15 @@ class ParseCostTest {
   }
 
   @Test
+  void theWordsOfTextAreAPatternButTheStageOfTheSameNameIsNone() {
+    String words = "x".repeat(10_000);
+    Value text = Value.of(new DocWriter().put("$search", words).build());
+    Value stage = Value.of(new DocWriter().open("$search").put("query", words).close().build());
+    assertThat(ParseCost.of(text)).isGreaterThan(100L * words.length());
+    assertThat(ParseCost.of(stage)).isLessThan(2L * words.length());
+  }
+
+  @Test
   void aShortOperationGivesUpBeforeItParsesASmallTextIntoALargeTree() {
     operation.meter().limit(16);
     operation.parsing().cost().addUpdate(setting(50, 2));
