@@ -95,6 +95,8 @@ nav:
   - Reference:
       - docs/reference/compatibility.md
       - docs/reference/commands.md
+      - docs/reference/search-indexes.md
+      - docs/reference/search-operators.md
       - docs/reference/configuration.md
       - docs/reference/vector-search.md
       - docs/reference/migrate.md
