@@ -132,5 +132,6 @@ final class TextHits implements Hits {
   @Override
   public void close() {
     pages.close();
+    search.memory().close();
   }
 }

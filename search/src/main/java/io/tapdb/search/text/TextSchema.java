@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
@@ -98,7 +99,8 @@ public final class TextSchema implements IndexSchema {
           scope.operation().checkForInterrupt();
           return false;
         });
-    return new TextHits(new Search(index, (TextRequest) query, searcher, scope), analyzer);
+    QueryMemory.Part memory = scope.operation().queryMemory().part("the patterns of a search");
+    return new TextHits(new Search(index, (TextRequest) query, searcher, scope, memory), analyzer);
   }
 
   @Override

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.QueryMemory;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -19,6 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /** Goal: what is small to send and large to serve ends with an error that names the bound. */
 class BoundsTest {
+  private static final Operation KILLED =
+      () -> {
+        throw new TapdbException(ErrorCode.INTERRUPTED, "killed");
+      };
+
   private static String words(int count) {
     return IntStream.range(0, count).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
   }
@@ -92,13 +100,42 @@ class BoundsTest {
   }
 
   @Test
+  void automataAndHitsAreChargedUntilTheEnd() {
+    TextIndex index = TextIndex.dynamic("{a: 'w1'}");
+    QueryMemory memory = new QueryMemory(Reservation.UNCOUNTED);
+    index.operation =
+        new Operation() {
+          @Override
+          public void checkForInterrupt() {}
+
+          @Override
+          public QueryMemory queryMemory() {
+            return memory;
+          }
+        };
+    try (Hits hits =
+        index.search("regex: {path: 'a', query: 'w1|[ab]*a[ab]{9}', allowAnalyzedField: true}")) {
+      long automaton = memory.bytes();
+      assertThat(automaton).isGreaterThan(10_000);
+      assertThat(hits.next()).isTrue();
+      assertThat(memory.bytes()).isGreaterThan(automaton);
+    }
+    assertThat(memory.bytes()).isZero();
+  }
+
+  @Test
+  void aWalkThroughTermsCanBeInterrupted() {
+    TextIndex index = TextIndex.dynamic("{a: 'x'}");
+    index.operation = KILLED;
+    index.refuses("text: {path: 'a', query: 'none', fuzzy: {}}", "killed");
+    index.refuses("wildcard: {path: 'a', query: '*none', allowAnalyzedField: true}", "killed");
+  }
+
+  @Test
   void aSearchCanBeInterrupted() {
     TextIndex index = TextIndex.dynamic("{a: 'x'}");
     try (Hits hits = index.search("text: {path: 'a', query: 'x'}")) {
-      index.operation =
-          () -> {
-            throw new TapdbException(ErrorCode.INTERRUPTED, "killed");
-          };
+      index.operation = KILLED;
       assertThatThrownBy(hits::next).hasMessage("killed");
     }
   }

@@ -78,6 +78,14 @@ class EmbeddedTest {
   }
 
   @Test
+  void embeddedDocumentsAreFoundByThoseInsideThem() {
+    String request =
+        within("boxes.items", "range: {path: 'boxes.items.n', gte: 3}")
+            + ", returnScope: {path: 'boxes'}, returnStoredSource: true";
+    assertThat(ORDERS.ids(request)).containsExactly(1, 2);
+  }
+
+  @Test
   void aHitIsCutAndKnowsItsRoot() {
     Doc box =
         ORDERS

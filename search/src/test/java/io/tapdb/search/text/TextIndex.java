@@ -56,8 +56,12 @@ final class TextIndex implements SearchScope, AutoCloseable {
   }
 
   TextIndex(String definition, List<Doc> records) {
+    this(Json.parse(definition), records);
+  }
+
+  TextIndex(Doc definition, List<Doc> records) {
     this.records = records;
-    schema = new TextSchema(TextDefinition.parse(Json.parse(definition)));
+    schema = new TextSchema(TextDefinition.parse(definition));
     IndexWriterConfig config =
         new IndexWriterConfig(schema.analyzer())
             .setSimilarity(schema.similarity())
@@ -100,12 +104,15 @@ final class TextIndex implements SearchScope, AutoCloseable {
   }
 
   Hits search(String request) {
+    return search(Json.parse("{" + request + "}"));
+  }
+
+  Hits search(Doc request) {
     IndexSearcher searcher = new IndexSearcher(reader);
     searcher.setSimilarity(schema.similarity());
     searcher.setQueryCache(null);
     try {
-      return schema.search(
-          TextRequest.parse(Json.parse("{" + request + "}"), false), searcher, this);
+      return schema.search(TextRequest.parse(request, false), searcher, this);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

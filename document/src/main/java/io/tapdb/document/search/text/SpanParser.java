@@ -7,7 +7,7 @@ import java.util.List;
 final class SpanParser {
   private SpanParser() {}
 
-  /** Only the outermost clause can have a score, as Lucene scores the whole span. */
+  /** Only the score of the outermost clause counts, as Lucene scores the whole span. */
   static Operator operator(Spec spec) {
     String kind = kind(spec);
     return spec.read(

@@ -97,7 +97,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
         }
       }
     }
-    return paths;
+    return List.copyOf(paths);
   }
 
   private void checkNoneLeftOut(LeafReader leaf, SearchPath wildcard) {

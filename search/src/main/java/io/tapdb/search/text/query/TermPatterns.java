@@ -3,13 +3,17 @@ package io.tapdb.search.text.query;
 
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.search.text.analysis.Analysis;
+import java.io.IOException;
 import java.util.regex.Pattern;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.RegexpQuery;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.WildcardQuery;
+import org.apache.lucene.util.AttributeSource;
 import org.apache.lucene.util.automaton.RegExp;
 
 /** Makes the queries for wildcards and regular expressions, and bounds their automata. */
@@ -24,7 +28,7 @@ final class TermPatterns {
   private TermPatterns() {}
 
   /** The text between the wildcards is normalized as the field's terms are. */
-  static Query wildcard(String field, String pattern, Analysis analysis) {
+  static Query wildcard(String field, String pattern, Analysis analysis, Translation translation) {
     checkLength(pattern);
     StringBuilder normalized = new StringBuilder();
     StringBuilder text = new StringBuilder();
@@ -40,7 +44,12 @@ final class TermPatterns {
         text.append(pattern.charAt(escapes ? ++i : i));
       }
     }
-    return new WildcardQuery(new Term(field, normalized.toString()));
+    return new WildcardQuery(new Term(field, normalized.toString())) {
+      @Override
+      protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes) throws IOException {
+        return translation.metered(super.getTermsEnum(terms, attributes));
+      }
+    };
   }
 
   /** The wildcard pattern that matches just this text. */
@@ -48,7 +57,7 @@ final class TermPatterns {
     return text.replaceAll("[*?\\\\]", "\\\\$0");
   }
 
-  static Query regex(String field, String pattern) {
+  static Query regex(String field, String pattern, Translation translation) {
     Term term = new Term(field, pattern);
     if (PLAIN.matcher(pattern).matches()) {
       return new ConstantScoreQuery(new TermQuery(term));
@@ -56,7 +65,13 @@ final class TermPatterns {
     checkLength(pattern);
     try {
       if (states(new RegExp(pattern)) <= MAX_STATES) {
-        return new RegexpQuery(term);
+        return new RegexpQuery(term) {
+          @Override
+          protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes)
+              throws IOException {
+            return translation.metered(super.getTermsEnum(terms, attributes));
+          }
+        };
       }
     } catch (StackOverflowError tooDeep) {
       throw SearchError.of("the regular expression is nested too deeply");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.Level;
 import io.tapdb.document.search.text.Operator;
@@ -39,14 +40,20 @@ public final class Translator {
   /**
    * A translator for one operator.
    *
+   * @param memory is charged for automata
    * @param facet the facet whose documents are wanted, or null for the hits
    */
-  public Translator(Index index, IndexSearcher searcher, SearchScope scope, String facet) {
+  public Translator(
+      Index index,
+      IndexSearcher searcher,
+      SearchScope scope,
+      QueryMemory.Part memory,
+      String facet) {
     this.index = index;
     this.searcher = searcher;
     this.scope = scope;
     this.facet = facet;
-    translation = new Translation(index.definition, index.analyzers, scope);
+    translation = new Translation(index.definition, index.analyzers, scope, memory);
   }
 
   /** The query for the documents of a level, already rewritten for the searcher. */
@@ -147,15 +154,19 @@ public final class Translator {
       throw SearchError.of(
           "the path of embeddedDocument must lie below \"" + fields.level().path() + '"');
     }
-    return new ToParentBlockJoinQuery(
-        translate(embedded.operator(), fields.in(inner)),
-        index.levels.bits(fields.level()),
-        switch (embedded.aggregate()) {
-          case "maximum" -> ScoreMode.Max;
-          case "minimum" -> ScoreMode.Min;
-          case "mean" -> ScoreMode.Avg;
-          default -> ScoreMode.Total;
-        });
+    Query join =
+        new ToParentBlockJoinQuery(
+            translate(embedded.operator(), fields.in(inner)),
+            index.levels.bits(fields.level()),
+            switch (embedded.aggregate()) {
+              case "maximum" -> ScoreMode.Max;
+              case "minimum" -> ScoreMode.Min;
+              case "mean" -> ScoreMode.Avg;
+              default -> ScoreMode.Total;
+            });
+    // Alone and under a timeout, Lucene's join reads past a segment that does not end with a
+    // parent.
+    return fields.level().isRoot() ? join : Queries.filtered(join, all(fields));
   }
 
   private Query hasAncestor(Operator.HasAncestor operator, Fields fields) {

@@ -11,6 +11,7 @@ import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.text.analysis.AutocompleteGrams;
 import io.tapdb.search.text.analysis.Thesaurus;
 import io.tapdb.search.text.field.LuceneField;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -20,11 +21,14 @@ import java.util.function.Function;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.synonym.word2vec.TermAndBoost;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.FuzzyQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.AttributeSource;
 import org.apache.lucene.util.QueryBuilder;
 
 /** Translates the operators that look for words in analyzed text. */
@@ -104,8 +108,8 @@ final class WordQueries {
         (field, pattern) -> {
           fields.meter().count(pattern.length() * 256L);
           return operator.regex()
-              ? TermPatterns.regex(field.name(), pattern)
-              : TermPatterns.wildcard(field.name(), pattern, analysis(field));
+              ? TermPatterns.regex(field.name(), pattern, translation)
+              : TermPatterns.wildcard(field.name(), pattern, analysis(field), translation);
         });
   }
 
@@ -166,7 +170,12 @@ final class WordQueries {
     }
     translation.countFuzzy();
     return new FuzzyQuery(
-        term, fuzzy.maxEdits(), fuzzy.prefixLength(), fuzzy.maxExpansions(), true);
+        term, fuzzy.maxEdits(), fuzzy.prefixLength(), fuzzy.maxExpansions(), true) {
+      @Override
+      protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes) throws IOException {
+        return translation.metered(super.getTermsEnum(terms, attributes));
+      }
+    };
   }
 
   /** Lucene's builder, which knows what graphs of tokens mean, for one field. */
