@@ -120,6 +120,22 @@ class BenchTest {
   }
 
   @Test
+  @Tag("soak")
+  void oneLifeOfASetYieldsAllItsRows() throws IOException {
+    List<Document> findings =
+        run(
+            "mongodb",
+            "--trial",
+            "--rows=^life",
+            "--sides=tapdb",
+            "--pairs=1",
+            "--scale=0.01",
+            "--life-warm-up=0.2",
+            "--young-seconds=0.2");
+    assertThat(findings).filteredOn(finding -> finding.containsKey("TapDB")).hasSize(7);
+  }
+
+  @Test
   void startupTellsTimeAndMemory() throws IOException {
     List<Document> findings = run("startup", "--runs=1", "--idle=0");
     assertThat(findings)

@@ -58,7 +58,8 @@ public final class MongoDbBenchmark implements Callable<Integer> {
         QueueRows.group(settings),
         DocumentRows.big(settings),
         SetRows.group(settings),
-        FailureRows.group(settings));
+        FailureRows.group(settings),
+        LifeRows.group(settings));
   }
 
   @Override

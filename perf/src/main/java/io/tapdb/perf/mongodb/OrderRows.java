@@ -56,7 +56,7 @@ final class OrderRows {
     return group;
   }
 
-  private static Query newest(int users) {
+  static Query newest(int users) {
     return Query.sorted(
         (orders, random) ->
             orders.find(Filters.eq("user", random.nextInt(users))).sort(NEWEST_FIRST).limit(10));

@@ -29,8 +29,13 @@ final class Settings {
 
   @Option(
       names = "--young-seconds",
-      description = "for which new servers are measured (default: 5)")
+      description = "for which new servers and new primaries are measured (default: 5)")
   private double youngSeconds = 5;
+
+  @Option(
+      names = "--life-warm-up",
+      description = "seconds of full load before the life of a set is measured (default: 45)")
+  private double lifeWarmUp = 45;
 
   @Option(
       names = "--queue-minutes",
@@ -46,6 +51,10 @@ final class Settings {
 
   int scaled(int count) {
     return (int) Math.max(1, Math.round(count * scale));
+  }
+
+  double lifeWarmUp() {
+    return lifeWarmUp;
   }
 
   double queueSeconds() {

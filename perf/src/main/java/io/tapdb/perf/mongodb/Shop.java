@@ -37,9 +37,13 @@ final class Shop {
   }
 
   static Table orders(Settings settings, int users) {
+    return orders(settings.scaled(300_000), users);
+  }
+
+  static Table orders(int size, int users) {
     return Table.of(
         "orders",
-        settings.scaled(300_000),
+        size,
         (writer, id, random) -> order(writer.put("user", random.nextInt(users)), id, random),
         "{user: 1, date: -1}",
         "{status: 1, date: -1}",

@@ -11,7 +11,6 @@ import io.tapdb.perf.load.ReportOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.bson.Document;
@@ -62,9 +61,9 @@ public final class DistanceBenchmark implements Callable<Integer> {
       set.initiate();
       writes(new InsertLoad(set.client(), TapWriteConcern.MAJORITY, "inserts"));
       set.catchUp(documents);
-      rates("catching up", OptionalDouble.of(MIN_SHARE), () -> set.catchUp(documents));
+      rates("catching up", () -> set.catchUp(documents));
       set.load(5 * documents);
-      rates("initial sync", OptionalDouble.empty(), set::initialSync);
+      rates("initial sync", set::initialSync);
     }
     return report.conclude();
   }
@@ -110,15 +109,14 @@ public final class DistanceBenchmark implements Callable<Integer> {
     }
   }
 
-  private void rates(String work, OptionalDouble min, Alternation.Turn time)
-      throws IOException, InterruptedException {
+  private void rates(String work, Alternation.Turn time) throws IOException, InterruptedException {
     Alternation turns = inTurns(time);
     for (int trip : trips) {
       PairedRatio share = turns.ratio(NEAR, String.valueOf(trip));
       String name = show(work, trip, turns, "s");
       report.line("  share of the rate without delay: " + share);
       report.add(share.toDocument(name));
-      min.ifPresent(bound -> share.judgeAtLeast(report.targets(), name, bound));
+      share.judgeAtLeast(report.targets(), name, MIN_SHARE);
     }
   }
 
