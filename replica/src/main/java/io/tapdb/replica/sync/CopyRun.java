@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.Workers;
 import java.io.IOException;
 import java.util.HashSet;
@@ -21,7 +22,6 @@ import java.util.concurrent.Executor;
  * stopped. Confined to one executor.
  */
 final class CopyRun {
-  private static final int IN_FLIGHT = 4;
   private static final int TRIES = 5;
   private static final long ANSWER_MILLIS = 30_000;
   private static final long FIRST_PAUSE_MILLIS = 250;
@@ -63,6 +63,8 @@ final class CopyRun {
   private final CheckpointRequests.Opened opened;
   private final StableStoreImport target;
   private final int chunkBytes;
+  private final NodeClock clock;
+  private final CopyWindow window;
   private final CopyCheck check;
   private final FileChecks checks;
 
@@ -94,6 +96,8 @@ final class CopyRun {
     this.opened = opened;
     this.target = target;
     this.chunkBytes = chunkBytes;
+    this.clock = context.ports().clock();
+    this.window = new CopyWindow(context.data().heapBytes(), chunkBytes);
     this.check = new CopyCheck(calls, source, opened, target);
     this.checks = new FileChecks(loop, this::verified);
     for (ChunkQueue.File file : opened.files()) {
@@ -213,7 +217,7 @@ final class CopyRun {
       listener.copied();
       return;
     }
-    while (asked.size() < IN_FLIGHT) {
+    while (asked.size() < window.chunks()) {
       ChunkQueue.Chunk chunk = queue.poll();
       if (chunk == null) {
         return;
@@ -225,12 +229,14 @@ final class CopyRun {
 
   private void ask(ChunkQueue.Chunk chunk, int tries) {
     int mine = round;
+    long askedNanos = clock.nanos();
     calls.ask(
         source,
         CheckpointRequests.read(opened.id(), chunk),
         ANSWER_MILLIS,
         reply -> {
           listener.received(chunk.bytes());
+          window.arrived(askedNanos, clock.nanos());
           if (mine == round) {
             chunkReceived(chunk, tries, reply);
           }

@@ -36,8 +36,11 @@ final class MemberLink implements AutoCloseable {
   /** Larger than any message, with its framing. */
   private static final int MESSAGE_BYTES = 64 << 20;
 
-  /** What may be in flight on a stream: 200 to 400 MB a second at a round trip of 40 ms. */
-  private static final int WINDOW_BYTES = 16 << 20;
+  /**
+   * Twice what the oplog or a copy may have in flight, since credit returns when half is used. It
+   * is fixed: to tune it, gRPC would answer every message with a ping.
+   */
+  private static final int WINDOW_BYTES = 64 << 20;
 
   private static final int MIN_READ_BYTES = 64;
   private static final int FIRST_READ_BYTES = 2 << 10;
@@ -74,7 +77,7 @@ final class MemberLink implements AutoCloseable {
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, MAX_READ_BYTES))
             .maxInboundMessageSize(MESSAGE_BYTES)
-            .initialFlowControlWindow(WINDOW_BYTES)
+            .flowControlWindow(WINDOW_BYTES)
             // members connect directly, never through a proxy set up for clients
             .proxyDetector(address -> null)
             // the caller deals with a failed call
