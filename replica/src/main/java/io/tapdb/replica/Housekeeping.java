@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica;
 
+import io.tapdb.replica.auth.access.UserDirectoryCache;
 import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.data.StoreAccounts;
@@ -11,20 +12,26 @@ import io.tapdb.replica.node.SearchIndexing;
 import io.tapdb.replica.parameter.ClusterParameters;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The small tasks that a node repeats on its workers until it is closed. */
 final class Housekeeping {
   private static final long STOPPED_SWEEP_MILLIS = 100;
   private static final long CURSOR_SWEEP_MILLIS = 4000;
   private static final long IMAGE_SWEEP_MILLIS = 10_000;
-  private static final long USERS_MILLIS = 100;
   private static final long DEFAULTS_MILLIS = 1000;
+
+  /** Without requests, writes or charges, the accounts of the store follow it once in so many sweeps. */
+  private static final int QUIET_SWEEPS = 10;
 
   private final NodePorts ports;
   private final NodeContext context;
   private final NodeData data;
   private final MemoryRefill refill;
   private final SearchIndexing search;
+  private final AtomicBoolean refreshesUsers = new AtomicBoolean();
+  private long activitySeen = -1;
+  private long quietSweeps;
   private volatile boolean stopped;
 
   Housekeeping(NodePorts ports, NodeContext context, MemoryRefill refill) {
@@ -49,11 +56,38 @@ final class Housekeeping {
           data.use(
               () -> {
                 search.tick(data.engine().search());
-                store.update(data.engine().maintenance());
+                if (isAccountingDue()) {
+                  store.update(data.engine().maintenance());
+                }
                 data.maintenance().stall().look();
               });
+          refreshUsers();
         });
-    repeat(USERS_MILLIS, context.access().directory()::refresh);
+  }
+
+  /** The store's figures are calls into native code, and the largest cost of an idle node. */
+  private boolean isAccountingDue() {
+    long activity =
+        context.counters().requests.sum()
+            + context.operations().memory().node().used()
+            + data.engine().published().timestamp();
+    quietSweeps = activity == activitySeen ? quietSweeps + 1 : 0;
+    activitySeen = activity;
+    return quietSweeps % QUIET_SWEEPS == 0;
+  }
+
+  /** On another thread, because it may wait for a disk whose stall the checks have to notice. */
+  private void refreshUsers() {
+    UserDirectoryCache users = context.access().directory();
+    if (users.isStale() && refreshesUsers.compareAndSet(false, true)) {
+      ports
+          .workers()
+          .execute(
+              () -> {
+                users.refresh();
+                refreshesUsers.set(false);
+              });
+    }
   }
 
   /** Follows the settings that the members of a set share, and the comparison of their data. */

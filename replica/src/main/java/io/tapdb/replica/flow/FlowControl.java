@@ -39,6 +39,10 @@ public final class FlowControl {
 
   private static final long LOOK_MILLIS = 50;
   private static final long IDLE_MILLIS = 250;
+
+  /** After so many readings without a write or a lag, a primary looks as rarely as a secondary. */
+  private static final int QUIET_LOOKS = 10;
+
   private static final long CLASSIC_MILLIS = 1000;
   private static final long PUMP_MILLIS = 10;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -82,6 +86,7 @@ public final class FlowControl {
   private FlowState state = FlowState.INITIAL;
   private long lagMillis;
   private long leadTerm = -1;
+  private long quietLooks;
   private long workSeen;
   private long takenSeen;
   private double credit;
@@ -184,7 +189,7 @@ public final class FlowControl {
   }
 
   private void lookLater() {
-    long pause = leadTerm < 0 ? IDLE_MILLIS : LOOK_MILLIS;
+    long pause = leadTerm < 0 || quietLooks >= QUIET_LOOKS ? IDLE_MILLIS : LOOK_MILLIS;
     workers.schedule(
         pause,
         () -> {
@@ -199,7 +204,9 @@ public final class FlowControl {
     boolean warn;
     boolean wasOpen = open;
     synchronized (lock) {
+      long workBefore = workSeen;
       warn = decide(clock.nanos());
+      quietLooks = open && lagMillis == 0 && workSeen == workBefore ? quietLooks + 1 : 0;
     }
     if (open != wasOpen) {
       tellOpen();
