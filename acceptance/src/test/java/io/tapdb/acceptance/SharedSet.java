@@ -27,7 +27,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public final class SharedSet implements BeforeAllCallback, AfterAllCallback, ParameterResolver {
   private static final SetShape SHAPE =
-      SetShape.of(3).withHeap(1024).withParameter("enableTestCommands", 1);
+      SetShape.of(3)
+          .withHeap(1024)
+          .withParameter("enableTestCommands", 1)
+          .withParameter("rehearsalSecs", 0);
   private static final Set<String> OF_THE_SET = Set.of("admin", "config", "local");
 
   /** The set and its files, which JUnit closes after the last test. */

@@ -21,7 +21,10 @@ final class Housekeeping {
   private static final long IMAGE_SWEEP_MILLIS = 10_000;
   private static final long DEFAULTS_MILLIS = 1000;
 
-  /** Without requests, writes or charges, the accounts of the store follow it once in so many sweeps. */
+  /**
+   * Without requests, writes or charges, the accounts of the store follow it once in so many
+   * sweeps.
+   */
   private static final int QUIET_SWEEPS = 10;
 
   private final NodePorts ports;

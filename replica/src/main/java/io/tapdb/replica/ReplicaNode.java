@@ -340,6 +340,16 @@ public final class ReplicaNode implements AutoCloseable {
     return context.counters().internalErrors.sum();
   }
 
+  /** The number of requests that it has taken, of clients and members. */
+  public long requestsServed() {
+    return context.counters().requests.sum();
+  }
+
+  /** The number of reads that a primary has mirrored to it. */
+  public long readsMirroredHere() {
+    return context.requestHooks().mirror().processedCount();
+  }
+
   /** The requests in progress. */
   public OperationRegistry operations() {
     return context.operations();

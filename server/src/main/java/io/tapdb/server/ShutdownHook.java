@@ -2,6 +2,7 @@
 package io.tapdb.server;
 
 import io.tapdb.server.process.NodeProcess;
+import io.tapdb.server.rehearsal.Rehearsal;
 import java.io.IOException;
 
 /**
@@ -11,6 +12,7 @@ import java.io.IOException;
  */
 final class ShutdownHook {
   private volatile NodeProcess node;
+  private volatile Rehearsal rehearsal;
   private volatile boolean disabled;
 
   /** Installs the hook. */
@@ -19,7 +21,8 @@ final class ShutdownHook {
   }
 
   /** Sets the node to close on exit. */
-  void setNode(NodeProcess served) {
+  void setNode(NodeProcess served, Rehearsal beside) {
+    rehearsal = beside;
     node = served;
   }
 
@@ -36,8 +39,9 @@ final class ShutdownHook {
     NodeProcess serving = node;
     if (serving != null) {
       try {
+        rehearsal.end();
         serving.close();
-      } catch (IOException failed) {
+      } catch (IOException | InterruptedException failed) {
         System.err.println("tapdb: " + failed.getMessage());
         exitCode = 1;
       }

@@ -16,6 +16,7 @@ import io.tapdb.server.log.ServerLog;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.process.NodeProcess;
 import io.tapdb.server.process.Version;
+import io.tapdb.server.rehearsal.Rehearsal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -178,7 +179,9 @@ final class StartCommand implements Callable<Integer> {
       http.check(options);
       NodeProcess process =
           NodeProcess.start(options, spec.commandLine().getParseResult().originalArgs(), log);
-      end.setNode(process);
+      Rehearsal rehearsal = new Rehearsal(process.node(), process.scratch("rehearsal"));
+      end.setNode(process, rehearsal);
+      rehearsal.start();
       process.watchHeap();
       http.open(process, options, log);
       if (log.isToFile()) {

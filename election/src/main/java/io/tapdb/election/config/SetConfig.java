@@ -24,7 +24,8 @@ public record SetConfig(
     boolean majorityJournals) {
 
   public SetConfig {
-    members = List.copyOf(members);
+    // one class of list for any size, so that code compiled in a rehearsal fits the real set
+    members = members.stream().toList();
   }
 
   /** The first configuration of a set, with default settings. */

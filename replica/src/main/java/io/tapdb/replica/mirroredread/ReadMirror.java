@@ -187,6 +187,11 @@ public final class ReadMirror {
     processed.increment();
   }
 
+  /** The number of mirrored reads that were run here. */
+  public long processedCount() {
+    return processed.sum();
+  }
+
   /** Writes the {@code mirroredReads} section of {@code serverStatus}. */
   public void write(DocWriter into) {
     MirrorQueue.Counts counts;

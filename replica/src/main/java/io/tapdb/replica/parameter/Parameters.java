@@ -208,6 +208,10 @@ public final class Parameters {
   public final Parameter<Long> mirrorReadsMaxConnPoolSize =
       add(Parameter.startNumber("mirrorReadsMaxConnPoolSize", 4, 1, 1000));
 
+  /** For how long a secondary plays requests to itself, so that a primary's code is compiled. */
+  public final Parameter<Long> rehearsalSecs =
+      add(Parameter.startNumber("rehearsalSecs", 40, 0, 3600));
+
   /** Operations that take this many milliseconds or longer are slow. */
   public final Parameter<Long> slowOpThresholdMs =
       add(Parameter.number("slowOpThresholdMs", 100, Integer.MIN_VALUE, Integer.MAX_VALUE));

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * The local addresses that a node listens on, each once; the wildcard address stands alone.
  *
- * @param each at least one
+ * @param each at least one, unless the node listens nowhere
  */
 public record ListenAddresses(List<InetAddress> each) {
   /** What stands for all addresses of the machine, as in MongoDB. */

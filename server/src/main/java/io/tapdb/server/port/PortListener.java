@@ -12,11 +12,14 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Promise;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The single port of a node: accepts connections, detects their protocol by the first bytes, and
@@ -149,6 +154,40 @@ public final class PortListener implements AutoCloseable {
    */
   public int listen(List<InetSocketAddress> addresses, HandoverChannel grpc, Other other)
       throws IOException {
+    listening =
+        ListeningSockets.open(bootstrap(grpc::accept, other, any -> true), addresses, "--port");
+    return listening.port();
+  }
+
+  /**
+   * Connects a new socket of this JVM that does not speak HTTP/2. For that moment it listens on a
+   * local port, where it closes every other connection unread.
+   */
+  public void connect(Socket client, Other other) throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    client.bind(new InetSocketAddress(loopback, 0));
+    Promise<Void> arrived = acceptor.next().newPromise();
+    ServerBootstrap bootstrap =
+        bootstrap(
+            PortListener::closeAtOnce,
+            other,
+            each ->
+                client.getLocalSocketAddress().equals(each.remoteAddress())
+                    && arrived.trySuccess(null));
+    ListeningSockets once =
+        ListeningSockets.open(bootstrap, List.of(new InetSocketAddress(loopback, 0)), "--port");
+    try {
+      client.connect(new InetSocketAddress(loopback, once.port()), client.getSoTimeout());
+      if (!arrived.awaitUninterruptibly(settings.firstBytesMillis())) {
+        throw new IOException("the connection was not accepted in time");
+      }
+    } finally {
+      once.close();
+    }
+  }
+
+  private ServerBootstrap bootstrap(
+      Consumer<Channel> grpc, Other other, Predicate<Channel> isWanted) throws IOException {
     ProtocolRouter router =
         new ProtocolRouter(grpc, toClient(other), security, log, settings.firstBytesMillis());
     ServerBootstrap bootstrap =
@@ -163,7 +202,7 @@ public final class PortListener implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel connection) {
-                    if (count(connection)) {
+                    if (isWanted.test(connection) && count(connection)) {
                       Caller.attach(connection, admission, account, busyOn(connection.eventLoop()));
                       router.route(connection);
                     } else {
@@ -172,8 +211,7 @@ public final class PortListener implements AutoCloseable {
                   }
                 });
     KeepAlive.of(bootstrap);
-    listening = ListeningSockets.open(bootstrap, addresses, "--port");
-    return listening.port();
+    return bootstrap;
   }
 
   /** Takes connections that do not speak HTTP/2. */

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.tapdb.proto.tls.ServerName;
 import io.tapdb.replica.port.NodeLog;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -28,7 +29,7 @@ public final class ProtocolRouter {
   private static final int LOG_TLS_REQUIRED = 7312201;
   private static final int LOG_HANDSHAKE_FAILED = 7312202;
 
-  private final HandoverChannel grpc;
+  private final Consumer<Channel> grpc;
   private final PortListener.Other other;
   private final PortListener.Security security;
   private final RepeatedWarnings warnings;
@@ -40,7 +41,7 @@ public final class ProtocolRouter {
    * @param millis time for a connection to send its first bytes, and again for a TLS handshake
    */
   ProtocolRouter(
-      HandoverChannel grpc,
+      Consumer<Channel> grpc,
       PortListener.Other other,
       PortListener.Security security,
       NodeLog log,

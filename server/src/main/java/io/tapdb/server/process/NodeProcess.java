@@ -29,6 +29,7 @@ import io.tapdb.server.wire.WireFrontEnd;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -234,6 +235,26 @@ public final class NodeProcess implements AutoCloseable {
         security,
         LinkNetwork.Ways.NONE,
         Hosting.OWN_JVM);
+  }
+
+  /**
+   * Starts a node that takes no port, and has only the clients that are given to {@link #connect}.
+   */
+  public static NodeProcess unreachable(ServerOptions options, ServerLog log, Hosting hosting)
+      throws IOException {
+    NodeSecurity security = new NodeSecurity(options.security(), options.parameters(), log);
+    ListenAddresses none = new ListenAddresses(List.of());
+    return new NodeProcess(options, none, List.of(), log, security, LinkNetwork.Ways.NONE, hosting);
+  }
+
+  /** Connects a new socket of this JVM, for the wire protocol. */
+  public void connect(Socket client) throws IOException {
+    port.connect(client, this::notGrpc);
+  }
+
+  /** A place for temporary files, which the next start deletes. */
+  public Path scratch(String name) {
+    return directory.part("scratch").resolve(name);
   }
 
   /** Also on standard error, which is seen even if the log goes to a file. */

@@ -126,6 +126,7 @@ class ParametersTest {
       | {samplingRate: 0.5, maxTimeMS: 70} | {samplingRate: 2}
       maxIncomingConnections | START | 1000000 | 500 | 0
       mirrorReadsMaxConnPoolSize | START | 4 | 8 | 0
+      rehearsalSecs | START | 40 | 0 | 3601
       allowDiskUseByDefault | ALWAYS | true | false | 'maybe'
       notablescan | ALWAYS | false | true | 'maybe'
       numInitialSyncAttempts | ALWAYS | 10 | 3 | 0

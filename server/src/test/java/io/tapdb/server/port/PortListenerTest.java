@@ -21,6 +21,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -107,6 +108,28 @@ class PortListenerTest {
       return in.read() < 0;
     } catch (SocketException reset) {
       return true;
+    }
+  }
+
+  @Test
+  void aPortThatIsOpenedForOneSocketServesNoOther() throws IOException, InterruptedException {
+    listen(5, 10_000);
+    BlockingQueue<Channel> served = new LinkedBlockingQueue<>();
+    try (PortListener another = new PortListener(new PortListener.Settings(1, 5, 0, 10_000));
+        Socket stranger = new Socket();
+        Socket own =
+            new Socket() {
+              @Override
+              public void connect(SocketAddress port, int millis) throws IOException {
+                stranger.connect(port);
+                super.connect(port, millis);
+              }
+            }) {
+      another.connect(own, (connection, first) -> served.add(connection));
+      own.getOutputStream().write(new byte[] {0x10, 0x01, 0, 0});
+      assertThat(served.take().remoteAddress()).isEqualTo(own.getLocalSocketAddress());
+      assertThat(stranger.getInputStream().read()).isNegative();
+      assertThat(another.acceptedConnections()).isOne();
     }
   }
 
