@@ -18,6 +18,9 @@ import java.util.function.UnaryOperator;
 final class ExtendedJson extends ScopedExpression {
   private static final int OBJECT_ID_BYTES = 12;
 
+  /** The type of a field and the end of its name. */
+  private static final int FIELD_BYTES = 2;
+
   /** The first millisecond of the year 10000. */
   private static final long END_OF_ISO_DATES = 253_402_300_800_000L;
 
@@ -87,9 +90,9 @@ final class ExtendedJson extends ScopedExpression {
       long before = variables.held();
       Value value = change.apply(field.value());
       variables.holdOnly(before);
-      int size = writer.size();
-      ValueLimits.checkBytes((long) size + value.length());
-      variables.holdInBuffer(writer.put(field, value).size() - size);
+      ValueLimits.checkBytes((long) writer.size() + value.length());
+      variables.holdInBuffer((long) value.length() + field.name().length() + FIELD_BYTES);
+      writer.put(field, value);
     }
     return Value.of(writer.build()).withType(parent.type());
   }
