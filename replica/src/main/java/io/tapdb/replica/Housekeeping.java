@@ -113,6 +113,10 @@ final class Housekeeping {
 
   void stop() {
     stopped = true;
+  }
+
+  /** Called after the engine has stopped its writes, and before the data are closed. */
+  void stopIndexer() {
     search.stop();
   }
 

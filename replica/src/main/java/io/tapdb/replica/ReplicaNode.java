@@ -441,6 +441,7 @@ public final class ReplicaNode implements AutoCloseable {
     context.requestHooks().flow().close();
     context.engine().stopWrites();
     context.concerns().close();
+    housekeeping.stopIndexer();
 
     // The workers discard tasks from here on, and steps above need some: each link closes in one.
     boolean quiet = ports.workers().stop();

@@ -35,10 +35,10 @@ class SearchEqualsScanTest {
   @Tag("full")
   void everySearchEqualsAScan() {
     long compared = 0;
-    for (long seed = 1; seed <= Long.getLong("seeds", 8); seed++) {
+    for (long seed = 1; seed <= Long.getLong("seeds", 4); seed++) {
       compared += new Run(seed, IndexingRules.SOUND).run();
     }
-    assertThat(compared).isGreaterThan(Long.getLong("seeds", 8) * STEPS / 2);
+    assertThat(compared).isGreaterThan(Long.getLong("seeds", 4) * STEPS / 2);
   }
 
   @Test

@@ -19,13 +19,16 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.search.index.HeapDirectories;
 import java.io.IOException;
 import java.util.stream.IntStream;
+import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.IOContext;
 import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.IndexOutput;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the life of a search index on one member, with what can happen to its files. */
+@Tag("full")
 class SearchIndexesTest {
   private static final int MANY = 5 * SearchedEngine.OVERLAY_RECORDS;
 
@@ -239,6 +242,50 @@ class SearchIndexesTest {
     test.restart();
     assertThat(engine.found("tea")).hasSize(2 * MANY);
     assertThat(engine.count("rebuilds")).isZero();
+  }
+
+  @Test
+  void aDocumentThatCannotBeIndexedIsLeftOutAndItsOldVersionToo() {
+    insert(0, 2);
+    engine.create(
+        "default",
+        "{mappings: {fields: {t: {type: 'string'}, e: {type: 'autocomplete', tokenization: 'nGram'}}}}");
+    engine.settle();
+    String costly = "'" + "gram ".repeat(1_000_000) + "'";
+    test.update("{_id: 0}", "{$set: {e: " + costly + "}}", false, false);
+    assertThat(engine.found("tea")).hasSize(1);
+    engine.settle();
+    assertThat(engine.found("tea")).hasSize(1);
+    assertThat(engine.count("documentsSkipped")).isOne();
+    assertThat(engine.events).contains(SearchEvents.Kind.SKIPPED);
+  }
+
+  @Test
+  void aCollectionThatTheIndexerCannotKeepUpWithIsOverloaded() {
+    built();
+    for (int i = 1; i <= 12; i++) {
+      test.advanceClock(100_000);
+      insert(1000 * i, 600);
+    }
+    test.engine().maintenance().advanceStable(test.engine().published());
+    assertThat(engine.work(SearchedEngine.REFRESH_MILLIS)).isTrue();
+    assertThat(test.engine().search().summary().overloaded()).containsOnlyKeys(TestEngine.COLL);
+    engine.settle();
+    assertThat(test.engine().search().summary().overloaded()).isEmpty();
+  }
+
+  @Test
+  void onlySoManyIndexesKeepTheirWriters() throws IOException {
+    IntStream.range(0, 5).forEach(each -> engine.create("i" + each, SearchedEngine.TEXT));
+    insert(0, 3);
+    test.engine().maintenance().advanceStable(test.engine().published());
+    var unused = engine.work(SearchedEngine.REFRESH_MILLIS);
+    // an index commits when it gives its writer up
+    int committed = 0;
+    for (String name : engine.directories.names()) {
+      committed += DirectoryReader.indexExists(engine.directories.open(name)) ? 1 : 0;
+    }
+    assertThat(committed).isEqualTo(4);
   }
 
   @Test

@@ -26,7 +26,7 @@ final class TidyRules {
   static final Set<String> MODULES =
       Set.of(
           ("testkit proto document oplog engine election flowcontrol mirrorreads replica server"
-                  + " embedded driver shell storage tools sim harness perf acceptance dist")
+                  + " search embedded driver shell storage tools sim harness perf acceptance dist")
               .split(" "));
 
   static final List<String> ROOT_DOCS =

@@ -7,6 +7,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Puts the records of a collection into the files of one index, in short rounds, and hands the
@@ -31,7 +32,7 @@ final class IndexFeed {
   /** Later records need no fill, as they have rows; 0 until it is known. */
   private volatile long fillEnd;
 
-  private volatile long skipped;
+  private final AtomicLong skipped = new AtomicLong();
   private long untrimmedRows;
 
   IndexFeed(Subject subject, IndexFiles files, Overlay overlay) {
@@ -153,8 +154,7 @@ final class IndexFeed {
     counts.recordsIndexed.increment();
     if (refusal != null) {
       counts.recordsSkipped.increment();
-      skipped = skipped + 1;
-      if (skipped == 1) {
+      if (skipped.incrementAndGet() == 1) {
         subject.report(SearchEvents.Kind.SKIPPED, refusal);
       }
     }
@@ -219,6 +219,6 @@ final class IndexFeed {
   }
 
   long skipped() {
-    return skipped;
+    return skipped.get();
   }
 }

@@ -45,7 +45,7 @@ public final class SearchIndexing {
   private void passOn(Executor own) {
     own.execute(
         () -> {
-          if (!stopped && pass()) {
+          if (pass()) {
             passOn(own);
           } else {
             running.set(false);
@@ -53,7 +53,10 @@ public final class SearchIndexing {
         });
   }
 
-  private boolean pass() {
+  private synchronized boolean pass() {
+    if (stopped) {
+      return false;
+    }
     boolean[] more = {false};
     try {
       var unused =
@@ -64,7 +67,11 @@ public final class SearchIndexing {
     return more[0];
   }
 
+  /** Begins no further pass, and waits for the one that the engine has been told to end. */
   public void stop() {
     stopped = true;
+    synchronized (this) {
+      memory.close();
+    }
   }
 }

@@ -24,7 +24,6 @@ import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.search.DocIdSetIterator;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.util.IOUtils;
 
 /**
@@ -194,10 +193,9 @@ final class LuceneState implements Searchable {
           new MultiReader(segments.stream().map(Segment::masked).toArray(IndexReader[]::new), true);
       reader = all;
     }
-    IndexSearcher searcher = new IndexSearcher(all);
-    searcher.setQueryCache(null);
-    searcher.setSimilarity(blocks.schema().similarity());
-    return blocks.schema().search(query, searcher, scope);
+    return blocks
+        .schema()
+        .search(query, new StateSearcher(all, blocks.schema().similarity()), scope);
   }
 
   @Override

@@ -6,7 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.replica.identity.Action;
+import io.tapdb.replica.identity.Grants;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
+import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.level.FeatureLevel;
+import io.tapdb.replica.port.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -189,6 +196,56 @@ class SearchInSetTest {
       assertThat(aggregate(node, "c", "{$limit: 1}, " + TEA).get("code").int32()).isEqualTo(40602);
       assertThat(aggregate(node, "c", "{$facet: {a: [" + TEA + "]}}").get("code").int32())
           .isEqualTo(40600);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void synonymsNeedTheRightToReadThem() {
+    try (TestSet set = TestSet.secured(1).initiate()) {
+      TestMember node = set.primary();
+      insert(node, 0, 1, "1");
+      String create =
+          CREATE.replace(
+              "true}",
+              "true}, synonyms: [{name: 's', analyzer: 'lucene.standard', source: {collection: 'words'}}]");
+      Grants.Builder grants =
+          new Grants.Builder().add(Resource.collection("test", "c"), Action.CREATE_SEARCH_INDEXES);
+      assertThat(runWith(grants, node, create).get("code").int32()).isEqualTo(13);
+      grants.add(Resource.collection("test", "words"), Action.FIND);
+      assertThat(runWith(grants, node, create).has("indexesCreated")).isTrue();
+
+      String drink = "{$search: {text: {path: 't', query: 'drink', synonyms: 's'}}}";
+      assertThat(rows(node, "c", drink)).isEmpty();
+      node.ok(
+          "{insert: 'words', documents: [{mappingType: 'equivalent', synonyms: ['tea', 'drink']}]}");
+      assertThat(rows(node, "c", drink)).hasSize(1);
+      String search = "{aggregate: 'c', pipeline: [" + TEA + "], cursor: {}}";
+      assertThat(runWith(grants, node, search).get("code").int32()).isEqualTo(13);
+    }
+  }
+
+  private static Doc runWith(Grants.Builder grants, TestMember node, String command) {
+    QualifiedName user = new QualifiedName("u", "admin");
+    Connection client = new Connection(2, "client:2");
+    client.identity(
+        Identity.user(user, Value.MISSING, List.of(user), grants.build(), Identity.LASTING));
+    Pending pending = node.begin(client, "test", command);
+    for (int i = 0; i < 100 && !pending.isDone(); i++) {
+      node.settle();
+    }
+    return pending.reply();
+  }
+
+  @Test
+  @Tag("full")
+  void theLogHidesTheWordsOfASearchOnRequest() {
+    try (TestSet set = indexed(1)) {
+      TestMember node = set.primary();
+      node.ok("{profile: 0, slowms: -1}");
+      set.setParameter("redactClientLogData", "true");
+      assertThat(rows(node, "c", TEA.replace("'tea'", "'oolong'"))).isEmpty();
+      assertThat(node.events().toString()).contains("SEARCH { default }").doesNotContain("oolong");
     }
   }
 }

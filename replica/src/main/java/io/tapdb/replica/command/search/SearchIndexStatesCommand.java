@@ -14,8 +14,7 @@ import java.util.Set;
 public final class SearchIndexStatesCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of(
-              SearchListing.COMMAND,
-              "returns the states of search indexes on this member; internal")
+              "_searchIndexStates", "returns the states of search indexes on this member; internal")
           .needs(Action.INTERNAL.onCluster())
           .adminOnly()
           .runsOn(RunsOn.READABLE_MEMBER)

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.index;
+
+import java.io.IOException;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.search.Collector;
+import org.apache.lucene.search.FilterWeight;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Scorer;
+import org.apache.lucene.search.ScorerSupplier;
+import org.apache.lucene.search.Weight;
+import org.apache.lucene.search.similarities.Similarity;
+
+/**
+ * The searcher of one query. It scores a tiny segment document by document: Lucene's scoring in
+ * bulk prepares windows of thousands of documents for each segment, and an overlay has many.
+ */
+final class StateSearcher extends IndexSearcher {
+  private static final int TINY_DOCUMENTS = 1024;
+
+  StateSearcher(IndexReader reader, Similarity similarity) {
+    super(reader);
+    setQueryCache(null);
+    setSimilarity(similarity);
+  }
+
+  @Override
+  protected void searchLeaf(
+      LeafReaderContext leaf, int from, int to, Weight weight, Collector collector)
+      throws IOException {
+    boolean isTiny = leaf.reader().maxDoc() <= TINY_DOCUMENTS;
+    super.searchLeaf(leaf, from, to, isTiny ? new OneByOne(weight) : weight, collector);
+  }
+
+  /** Leaves the bulk scorer to Lucene's default, which iterates. */
+  private static final class OneByOne extends FilterWeight {
+    OneByOne(Weight weight) {
+      super(weight);
+    }
+
+    @Override
+    public ScorerSupplier scorerSupplier(LeafReaderContext leaf) throws IOException {
+      ScorerSupplier own = in.scorerSupplier(leaf);
+      return own == null
+          ? null
+          : new ScorerSupplier() {
+            @Override
+            public Scorer get(long leadCost) throws IOException {
+              return own.get(leadCost);
+            }
+
+            @Override
+            public long cost() {
+              return own.cost();
+            }
+
+            @Override
+            public void setTopLevelScoringClause() throws IOException {
+              own.setTopLevelScoringClause();
+            }
+          };
+    }
+  }
+}
