@@ -4,6 +4,7 @@ package io.tapdb.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.TestEngine;
@@ -13,11 +14,16 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchEvents;
+import io.tapdb.engine.searchindex.SearchSummary;
 import io.tapdb.engine.searchindex.VersionStatus;
+import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.write.Transaction;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.search.index.HeapDirectories;
 import java.io.IOException;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.store.Directory;
@@ -82,6 +88,40 @@ class SearchIndexesTest {
     assertThatThrownBy(() -> engine.found("tea")).hasMessageContaining("no majority has them");
     engine.settle();
     assertThat(engine.found("tea")).hasSize(2 * MANY + 100 * SearchedEngine.OVERLAY_RECORDS);
+  }
+
+  @Test
+  void writesThatWerePlannedBeforeTheIndexExistedAreFound() {
+    insert(0, 1);
+    Transaction open = test.begin(SessionId.of(new UUID(0, 1)), 1);
+    test.in(open);
+    insert(1, 1);
+    test.in(null);
+    test.atNextPlan(
+        () -> {
+          engine.create("default", SearchedEngine.TEXT);
+          engine.settle();
+        });
+    insert(2, 1);
+    assertThat(engine.found("tea")).hasSize(2);
+    test.commit(open);
+    assertThat(engine.found("tea")).hasSize(3);
+  }
+
+  @Test
+  void aFollowerThatAppliesADefinitionAmongWritesFindsThemAll() {
+    insert(0, 2);
+    engine.create("default", SearchedEngine.TEXT);
+    OpTime defined = test.engine().published();
+    insert(2, 2);
+    SearchedEngine follower = new SearchedEngine(IndexingRules.SOUND);
+    follower.test.follow();
+    follower.test.crash(0);
+    follower.test.applyAll(test.log);
+    follower.test.engine().maintenance().advanceStable(defined);
+    var unused = follower.work(SearchedEngine.REFRESH_MILLIS);
+    assertThat(follower.count("documentsIndexed")).isEqualTo(2);
+    assertThat(follower.found("tea")).hasSize(4);
   }
 
   @Test
@@ -269,7 +309,9 @@ class SearchIndexesTest {
     }
     test.engine().maintenance().advanceStable(test.engine().published());
     assertThat(engine.work(SearchedEngine.REFRESH_MILLIS)).isTrue();
-    assertThat(test.engine().search().summary().overloaded()).containsOnlyKeys(TestEngine.COLL);
+    SearchSummary summary = test.engine().search().summary();
+    assertThat(summary.delayMillis(TestEngine.COLL)).isPositive();
+    assertThat(summary.delayMillis(new Namespace("test", "other"))).isZero();
     engine.settle();
     assertThat(test.engine().search().summary().overloaded()).isEmpty();
   }

@@ -55,7 +55,7 @@ final class Layers {
           "com.google.protobuf..", Set.of("proto", "server", "driver", "acceptance"),
           "io.netty..", Set.of("server", "embedded", "driver"),
           "org.rocksdb..", Set.of("engine"),
-          "org.apache.lucene.index..", Set.of("search"),
+          "org.apache.lucene.index..", Set.of("search", "perf"),
           "net.openhft..", Set.of("engine"),
           "software.amazon..", Set.of("storage"),
           "com.google.crypto..", Set.of("storage"),

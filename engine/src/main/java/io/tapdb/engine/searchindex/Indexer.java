@@ -47,8 +47,10 @@ final class Indexer {
       }
       noteTrimmable(index, oldestSnapshot);
     }
+    // one large merge runs at a time
     writerBytes =
-        bufferBytes(writing) + writing.stream().mapToLong(each -> each.files().mergeBytes()).sum();
+        bufferBytes(writing)
+            + writing.stream().mapToLong(each -> each.files().mergeBytes()).max().orElse(0);
     // without indexes there is no further pass
     if (Math.abs(nowMillis - summedUpAt) >= shared.settings().refreshMillis()
         || indexes.areNone()) {

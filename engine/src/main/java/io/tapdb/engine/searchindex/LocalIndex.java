@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -149,6 +150,10 @@ final class LocalIndex {
             failure = null;
           });
       return behind && failure == null && !closed;
+    } catch (DamagedDataException ofTheStore) {
+      // it pauses, so that the other indexes get their turns
+      fail(new IOException(ofTheStore.getMessage()));
+      throw ofTheStore;
     } finally {
       lock.unlock();
     }
@@ -239,7 +244,7 @@ final class LocalIndex {
     try (Snapshot committed = snapshot.duplicate().under(null)) {
       shared = overlay.at(committed, files.empty(), true, memory);
       if (shared == null) {
-        catchUp(committed.timestamp(), memory.operation());
+        catchUp(committed.timestamp(), memory);
         if (!overlay.hasState() && !answersEarly) {
           throw notBuilt();
         }
@@ -254,7 +259,8 @@ final class LocalIndex {
     }
   }
 
-  private void catchUp(long timestamp, Operation operation) {
+  private void catchUp(long timestamp, Charge memory) {
+    Operation operation = memory.operation();
     subject.shared().counts().queriesThatIndexed.increment();
     Locks.take(lock, operation);
     try {
@@ -263,8 +269,13 @@ final class LocalIndex {
             boolean more = feed.isBuilt() || answersEarly;
             while (more) {
               more = feed.round(timestamp, operation);
+              long buffered = files.bufferBytes();
+              if (buffered > settings.heapBytes() || !memory.part().tryResize(buffered)) {
+                feed.refresh();
+              }
             }
             feed.refresh();
+            memory.part().resize(0);
           });
     } finally {
       lock.unlock();

@@ -72,7 +72,7 @@ final class LocalIndexes {
       return List.of();
     }
     Subject subject = new Subject(shared, now, newest);
-    if (!open.containsKey(subject.name())) {
+    if (!open.containsKey(subject.name()) && !refused.containsKey(subject.name())) {
       add(subject);
     }
     return opened(Subject.prefix(now, newest));
@@ -114,6 +114,8 @@ final class LocalIndexes {
       }
     }
     addOne(subject);
+    // a query may add an index that has been dropped meanwhile
+    followed = null;
   }
 
   /** Only its files know the definition of a version that a restart has found still in use. */
@@ -145,11 +147,11 @@ final class LocalIndexes {
   void follow() {
     Catalog catalog = shared.catalogs().newest();
     if (!catalog.equals(followed)) {
+      followed = catalog;
       for (CollectionEntry collection : catalog.having(Trait.SEARCHED)) {
         collection.searchIndexes().forEach(index -> versions(collection, index));
       }
       noteDropped();
-      followed = catalog;
     }
     long stable = shared.stable();
     List.copyOf(dropped.keySet()).stream()

@@ -30,7 +30,10 @@ public record SearchSummary(
   public static final SearchSummary NONE = new SearchSummary(0, 0, 0, 0, List.of(), Map.of());
 
   /** From this lag on, a collection that the indexer cannot keep up with counts as overloaded. */
-  public static final long OVERLOAD_SECONDS = 60;
+  private static final long OVERLOAD_SECONDS = 60;
+
+  private static final long MILLIS_PER_SECOND_OF_LAG = 20;
+  private static final long MAX_DELAY_MILLIS = 2000;
 
   /** An index that cannot be written. */
   public record Failure(Namespace collection, String index, String reason) {}
@@ -63,6 +66,12 @@ public record SearchSummary(
       }
     }
     return new SearchSummary(indexes, building, bytes, lag, failed, overloaded);
+  }
+
+  /** How long a write to a collection should wait: the longer, the further its indexes lag. */
+  public long delayMillis(Namespace collection) {
+    long beyond = 1 + overloaded.getOrDefault(collection, 0L) - OVERLOAD_SECONDS;
+    return Math.clamp(MILLIS_PER_SECOND_OF_LAG * beyond, 0L, MAX_DELAY_MILLIS);
   }
 
   /** Writes the figures, as {@code serverStatus} shows them. */

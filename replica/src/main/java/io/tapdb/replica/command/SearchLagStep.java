@@ -6,7 +6,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.searchindex.SearchSummary;
 import io.tapdb.replica.port.OperationTimes;
 import io.tapdb.replica.port.Workers;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -20,37 +19,35 @@ import java.util.function.Supplier;
 public record SearchLagStep(Supplier<SearchSummary> search, BooleanSupplier isOn, Workers workers)
     implements Step {
   private static final Set<String> WRITES = Set.of("insert", "update", "findAndModify");
-  private static final long MILLIS_PER_SECOND_OF_LAG = 20;
-  private static final long MAX_MILLIS = 2000;
 
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
-    // a transaction that waits would keep others from its documents
-    if (!invocation.spec().writes() || invocation.transactionUse() != null) {
+    long millis = invocation.spec().writes() ? delayMillis(invocation) : 0;
+    if (millis == 0) {
       return true;
     }
-    Map<Namespace, Long> overloaded = search.get().overloaded();
-    if (overloaded.isEmpty()
-        || !WRITES.contains(invocation.spec().name())
-        || !isOn.getAsBoolean()) {
-      return true;
-    }
-    Value target = invocation.command().get(invocation.command().firstName());
-    Long lag =
-        target.isString()
-            ? overloaded.get(new Namespace(invocation.database(), target.string()))
-            : null;
-    if (lag == null) {
-      return true;
-    }
-    long millis = MILLIS_PER_SECOND_OF_LAG * (1 + lag - SearchSummary.OVERLOAD_SECONDS);
     invocation.onWorker(false);
     workers.schedule(
-        Math.clamp(invocation.operation().millisLeft(), 0, Math.min(millis, MAX_MILLIS)),
+        Math.clamp(invocation.operation().millisLeft(), 0L, millis),
         () -> {
           invocation.operation().ended(OperationTimes.Part.TICKET);
           rest.resume(invocation);
         });
     return false;
+  }
+
+  private long delayMillis(Invocation write) {
+    SearchSummary summary = search.get();
+    // a transaction that waits would keep others from its documents
+    if (summary.overloaded().isEmpty()
+        || write.transactionUse() != null
+        || !WRITES.contains(write.spec().name())
+        || !isOn.getAsBoolean()) {
+      return 0;
+    }
+    Value target = write.command().get(write.command().firstName());
+    return target.isString()
+        ? summary.delayMillis(new Namespace(write.database(), target.string()))
+        : 0;
   }
 }
