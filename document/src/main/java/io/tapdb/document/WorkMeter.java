@@ -6,8 +6,10 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldName;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.bson.WalkedFields;
 import io.tapdb.document.io.SideCall;
 import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
@@ -35,15 +37,21 @@ public final class WorkMeter {
   private static final int BYTES_PER_UNIT = 4;
 
   /** A shorter document is simply scanned for a field. */
-  private static final int WIDE_BYTES = 4096;
+  private static final int NARROW_BYTES = 256;
 
   /** So are the first fields of a longer one, which are all that most have. */
+  private static final int FEW_FIELDS = 16;
+
+  /** The same in a document that is too long for {@link WalkedFields}. */
   private static final int FIRST_FIELDS = 256;
 
   private final Operation operation;
   private long work;
   private long checkedWork;
   private volatile WideDocuments wide;
+
+  /** Null while a thread is using it, and before the first one has. */
+  private final AtomicReference<WalkedFields> walked = new AtomicReference<>();
 
   /** How many more checks may pass before the work counts as long; negative for any number. */
   private int checksLeft = -1;
@@ -95,7 +103,7 @@ public final class WorkMeter {
    * that finds a document counts what it does with that.
    */
   public Value field(Doc document, String name) {
-    if (document.length() >= WIDE_BYTES) {
+    if (document.length() >= NARROW_BYTES) {
       return fieldOfLong(document.holderOf(name), name, null);
     }
     pass(document.length());
@@ -104,7 +112,7 @@ public final class WorkMeter {
 
   /** The same, but faster for a name that is used often. */
   public Value field(Doc document, FieldName name) {
-    if (document.length() >= WIDE_BYTES) {
+    if (document.length() >= NARROW_BYTES) {
       return fieldOfLong(document.holderOf(name.text()), name.text(), name);
     }
     pass(document.length());
@@ -125,6 +133,11 @@ public final class WorkMeter {
     long names = 0;
     for (int seen = 0; field.next(); seen++) {
       names += field.nameLength();
+      if (seen == FEW_FIELDS
+          && document.bytes().length <= WalkedFields.MAX_BYTES
+          && operation != null) {
+        return walkedField(document, prepared == null ? new FieldName(name) : prepared);
+      }
       Value indexed = seen == FIRST_FIELDS ? indexed(document, name) : null;
       if (indexed != null) {
         return counted(indexed, names + name.length());
@@ -135,6 +148,15 @@ public final class WorkMeter {
     }
     pass(document.length());
     return Value.MISSING;
+  }
+
+  private Value walkedField(Doc document, FieldName name) {
+    pass(document.length());
+    WalkedFields known = walked.getAndSet(null);
+    known = known == null ? new WalkedFields() : known;
+    Value found = known.find(document, name);
+    walked.setRelease(known);
+    return found;
   }
 
   private Value counted(Value found, long scanned) {

@@ -23,6 +23,19 @@ public final class FieldCursor {
     this.valueEnd = doc.offset() + 4;
   }
 
+  private FieldCursor(byte[] bytes, int end, int elementStart) {
+    this.bytes = bytes;
+    this.end = end;
+    this.valueEnd = elementStart;
+  }
+
+  /** Another cursor, at the field of the same document whose name starts there. */
+  FieldCursor at(int startOfName) {
+    FieldCursor other = new FieldCursor(bytes, end, startOfName - 1);
+    other.next();
+    return other;
+  }
+
   /** Moves to the next field; false after the last one. */
   public boolean next() {
     if (valueEnd >= end) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import java.nio.charset.StandardCharsets;
+
 /** A name that is looked up in many documents. Its first eight bytes are compared at once. */
 public final class FieldName {
   private final String text;
@@ -11,9 +13,13 @@ public final class FieldName {
   /** The bits of the head that are compared; none unless the name is in ASCII. */
   private final long mask;
 
+  private final int hash;
+
   public FieldName(String text) {
     this.text = text;
-    int length = text.chars().allMatch(c -> c < 128) ? Math.min(text.length(), Long.BYTES) : 0;
+    byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+    this.hash = hash(encoded, 0, encoded.length);
+    int length = isAscii(text) ? Math.min(text.length(), Long.BYTES) : 0;
     long word = 0;
     for (int i = 0; i < length; i++) {
       word |= (long) text.charAt(i) << (i * Byte.SIZE);
@@ -22,8 +28,29 @@ public final class FieldName {
     this.mask = length == 0 ? 0 : -1L >>> (Long.SIZE - length * Byte.SIZE);
   }
 
+  private static boolean isAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 128) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   public String text() {
     return text;
+  }
+
+  int hash() {
+    return hash;
+  }
+
+  /** The length and the last bytes of a name, which tell numbered fields apart. */
+  static int hash(byte[] bytes, int from, int length) {
+    if (length >= Integer.BYTES) {
+      return LittleEndian.getInt(bytes, from + length - Integer.BYTES) + length;
+    }
+    return length == 0 ? 0 : (bytes[from] << 16) + (bytes[from + length - 1] << 8) + length;
   }
 
   Value valueIn(Doc document) {

@@ -4,6 +4,7 @@ package io.tapdb.document.filter;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldName;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 
@@ -23,17 +24,18 @@ import io.tapdb.document.bson.Value;
  * </ul>
  */
 final class PathWalk {
-  private final FieldPath path;
+  private final FieldName[] names;
   private final WorkMeter meter;
   private final int[] indexes;
   private final int last;
 
   PathWalk(FieldPath path, WorkMeter meter) {
     this.meter = meter;
-    this.path = path;
+    this.names = new FieldName[path.size()];
     this.last = path.size() - 1;
     this.indexes = new int[path.size()];
     for (int i = 0; i <= last; i++) {
+      names[i] = new FieldName(path.part(i));
       indexes[i] = FieldPath.arrayIndex(path.part(i));
     }
   }
@@ -44,7 +46,7 @@ final class PathWalk {
   }
 
   private boolean document(Doc document, int part, ValueMatcher test, ArrayPosition position) {
-    Value value = meter.field(document, path.part(part));
+    Value value = meter.field(document, names[part]);
     if (part == last) {
       if (value.isDocument()) {
         meter.pass(value.length());
