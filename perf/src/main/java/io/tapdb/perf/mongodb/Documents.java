@@ -32,8 +32,15 @@ final class Documents {
   }
 
   private static void write(DocWriter writer, int id, RandomGenerator random) {
-    writer.put("key", key(id)).put("rank", random.nextInt(1000));
-    TEXTS.forEach(field -> writer.put(field, text(random)));
+    withTexts(TEXTS.size()).write(writer, id, random);
+  }
+
+  /** The fields of a document with only so many of the texts. */
+  static Table.Fields withTexts(int count) {
+    return (writer, id, random) -> {
+      writer.put("key", key(id)).put("rank", random.nextInt(1000));
+      TEXTS.subList(0, count).forEach(field -> writer.put(field, text(random)));
+    };
   }
 
   static long key(int id) {

@@ -5,6 +5,7 @@ import io.tapdb.perf.product.Answer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
@@ -22,6 +23,7 @@ final class Group {
   private final int members;
   private final Settings settings;
   private final List<Row> rows = new ArrayList<>();
+  private OptionalInt memory = OptionalInt.empty();
 
   Group(String name, int members, Settings settings) {
     this.name = name;
@@ -35,6 +37,20 @@ final class Group {
 
   int members() {
     return members;
+  }
+
+  Settings settings() {
+    return settings;
+  }
+
+  /** Gives each server so many megabytes, whatever other groups get. */
+  Group withMemory(int megabytes) {
+    memory = OptionalInt.of(megabytes);
+    return this;
+  }
+
+  OptionalInt memory() {
+    return memory;
   }
 
   /** The rows whose name contains a match, and their baselines. */
@@ -72,6 +88,10 @@ final class Group {
     return add(
             work + ", " + Lines.threads(threads), Row.Unit.PER_SECOND, settings.steady(), measure)
         .needing(data);
+  }
+
+  Row mixed(String work, Mix mix) {
+    return rate(work, mix.parts().getFirst().data(), mix.threads(), mix);
   }
 
   Row write(String work, Data data, int threads, Operation operation) {

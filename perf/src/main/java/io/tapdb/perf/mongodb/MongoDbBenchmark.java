@@ -57,6 +57,9 @@ public final class MongoDbBenchmark implements Callable<Integer> {
         OrderRows.group(settings),
         QueueRows.group(settings),
         DocumentRows.big(settings),
+        CacheRows.growing(settings),
+        CacheRows.large(settings),
+        SharedRows.group(settings),
         SetRows.group(settings),
         FailureRows.group(settings),
         LifeRows.group(settings));
@@ -102,10 +105,11 @@ public final class MongoDbBenchmark implements Callable<Integer> {
   }
 
   private Side side(Choice choice, Group group) {
+    int megabytes = group.memory().orElse(memory);
     return switch (choice) {
-      case TAPDB -> new Side(Side.OURS, Product.TAPDB, group.members(), memory);
+      case TAPDB -> new Side(Side.OURS, Product.TAPDB, group.members(), megabytes);
       case MONGODB ->
-          new Side(Side.THEIRS, MongoDb.installed().orElseThrow(), group.members(), memory);
+          new Side(Side.THEIRS, MongoDb.installed().orElseThrow(), group.members(), megabytes);
     };
   }
 }

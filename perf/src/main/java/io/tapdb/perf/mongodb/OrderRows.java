@@ -14,7 +14,8 @@ import org.bson.conversions.Bson;
 final class OrderRows {
   private static final Bson NEWEST_FIRST = Sorts.descending("date");
 
-  private static final Query SOLD =
+  static final Query MATCHING = Query.count("{note: {$regex: 'ba[dg].*zu'}}");
+  static final Query SOLD =
       Query.pipeline(
           "{$unwind: '$items'}",
           "{$group: {_id: '$items.number', sold: {$sum: '$items.quantity'}}}");
@@ -47,9 +48,7 @@ final class OrderRows {
     group.query("page at skip 10,000", table, 1, page(settings.scaled(10_000))).withGoal(1.5);
     group.query("text search, best 10", words, 1, Query.sorted(OrderRows::best));
     group.query("nearest 20", places, 1, Query.sorted(OrderRows::nearest));
-    group
-        .scan("regular expression", table, Query.count("{note: {$regex: 'ba[dg].*zu'}}"))
-        .withGoal(2);
+    group.scan("regular expression", table, MATCHING).withGoal(2);
     group.scan("$unwind and $group", table, SOLD).withGoal(2);
     group.scan("$lookup of a fifth, grouped", table, BY_CITY, users);
     group.memoryUnder(newest).needing(dates, words, places);
@@ -62,7 +61,7 @@ final class OrderRows {
             orders.find(Filters.eq("user", random.nextInt(users))).sort(NEWEST_FIRST).limit(10));
   }
 
-  private static Query byIds(int size) {
+  static Query byIds(int size) {
     return (orders, random) ->
         orders.find(Filters.in("_id", random.ints(100, 0, size).boxed().toList()));
   }

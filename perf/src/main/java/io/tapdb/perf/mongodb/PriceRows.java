@@ -4,12 +4,17 @@ package io.tapdb.perf.mongodb;
 import com.mongodb.client.model.Filters;
 import io.tapdb.perf.series.Prices;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.bson.BsonValue;
+import org.bson.conversions.Bson;
 
 /** One node with a day's prices of 5,000 securities: 1.21 million small documents. */
 final class PriceRows {
   /** The prices have few values, so the fields after the first decide the order of many. */
   private static final String BY_AMOUNT = "{$sort: {Amount: -1, SecurityID: 1, DateTime: 1}}";
+
+  static final Query COUNT = Query.count("{Volume: {$gt: 150}, LastPx: {$lt: 10.5}}");
+  static final Query DISTINCT = (prices, random) -> prices.distinct(Prices.META, BsonValue.class);
 
   private PriceRows() {}
 
@@ -31,29 +36,27 @@ final class PriceRows {
     Index index = indexed(settings);
     Table table = index.table();
     int securities = table.size() / Prices.WHOLE_DAY;
-    Query ofSecurity =
-        (prices, random) ->
-            prices.find(Filters.eq(Prices.META, Prices.name(random.nextInt(securities))));
     group.load("load", table).withGoal(1.5);
     group.build("build an index", index).withGoal(2);
-    group.query("242 documents by an index", index, 1, ofSecurity).withGoal(1.5);
-    group
-        .scan(
-            "count with a filter", table, Query.count("{Volume: {$gt: 150}, LastPx: {$lt: 10.5}}"))
-        .withGoal(2);
+    group.query("242 documents by an index", index, 1, ofSecurity(table)).withGoal(1.5);
+    group.scan("count with a filter", table, COUNT).withGoal(2);
     group
         .scan("top 100 by a sort", table, Query.sorted(Query.pipeline(BY_AMOUNT, "{$limit: 100}")))
         .withGoal(2);
     group.scan("read all", table, (prices, random) -> prices.find());
     group.scan("sort all without an index", table, Query.sorted(Query.pipeline(BY_AMOUNT)));
     group.scan("moving average of a tenth", index, movingAverage(Math.ceilDiv(securities, 10)));
-    group
-        .scan(
-            "distinct by an index",
-            index,
-            (prices, random) -> prices.distinct(Prices.META, BsonValue.class))
-        .withGoal(1.5);
+    group.scan("distinct by an index", index, DISTINCT).withGoal(1.5);
     return group;
+  }
+
+  /** A filter for the prices of one security. */
+  static Bson anySecurity(Table table, RandomGenerator random) {
+    return Filters.eq(Prices.META, Prices.name(random.nextInt(table.size() / Prices.WHOLE_DAY)));
+  }
+
+  static Query ofSecurity(Table table) {
+    return (prices, random) -> prices.find(anySecurity(table, random));
   }
 
   private static Query movingAverage(int securities) {

@@ -36,10 +36,15 @@ record Table(
 
   /** Documents with ids from 0, each of which is the seed of its document. */
   static Table of(String collection, int size, Fields fields, String... indexes) {
+    return between(collection, 0, size, fields, indexes);
+  }
+
+  /** The same for a collection that has the ids before the first one already. */
+  static Table between(String collection, int first, int size, Fields fields, String... indexes) {
     return new Table(
         collection,
         size,
-        () -> IntStream.range(0, size).mapToObj(id -> document(id, fields)).iterator(),
+        () -> IntStream.range(first, size).mapToObj(id -> document(id, fields)).iterator(),
         List.of(indexes));
   }
 
