@@ -118,34 +118,32 @@ has_huge_pages() {
   [[ -r $huge_pages && $(<"$huge_pages") != *'[never]'* ]]
 }
 
-# Sets flags for a node. A twelfth of the memory is heap and a twenty-fourth the block cache, so three members of
-# a set leave more than half of the machine free. With few processors, a concurrent collector costs more than the
-# pauses of the serial one. Under load that one fills the whole heap before it collects, so it gets half as much:
-# touching memory for the first time costs more than collecting it.
-node_flags() {
-  local line heap
+# Sets flags for a process with the stores of a node, but for its collector and its sizes.
+store_flags() {
+  local line
   common_flags
   while read -r line; do
     # a runtime without javac lacks that module, and would warn
     [[ $line == *=jdk.compiler/* && -n ${java_home:-} && ! -x $java_home/bin/javac ]] && continue
     [[ $line == --* ]] && flags+=("$line")
   done <"$jvm_directory/modules.flags"
-  measure_memory
-  count_processors
-  heap=$((memory / (processors < 4 ? 24 : 12)))
-  ((heap < 512)) && heap=512
-  ((heap > memory / 2)) && heap=$((memory / 2))
   # Netty would record the stack trace of every hundredth buffer to find leaks
-  flags+=("-Xmx${heap}m" "-Xms$((heap < 64 ? heap : 64))m" -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled)
+  flags+=(-XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled)
   # loading the node's classes would otherwise begin two full collections
   flags+=(-XX:MetaspaceSize=96m)
-  if ((processors < 4)) && ! has_collector; then
-    # objects that survive one collection live until the next flush, so they are copied only once
-    flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
-  fi
   has_huge_pages && flags+=(-XX:+UseTransparentHugePages)
-  # glibc reuses freed memory only within its arena, so each arena could grow to the size of the block cache
-  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-1}
+  count_processors
+  # Threads share the lock of an arena of glibc's, and RocksDB allocates each block that it reads. But freed memory is
+  # reused only within its arena, so each may grow to the size of the block cache.
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$((processors < 8 ? 1 : processors < 16 ? 2 : 4))}
+  return 0
+}
+
+# Sets flags for a node; with_memory adds its sizes.
+node_flags() {
+  store_flags
+  # objects that survive one collection live until the next flush, so they are copied only once
+  has_collector || flags+=(-XX:+UseParallelGC -XX:MaxTenuringThreshold=0 -XX:InitialTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   return 0
 }
 
@@ -162,7 +160,10 @@ with_vector_instructions() {
 # Sets flags for backup and restore. Most runs end before the optimising compiler has paid for itself, so it gets only
 # what is very hot, and the ciphers of TLS, which are slow without it.
 backup_tool_flags() {
-  node_flags
+  store_flags
+  flags+=(-Xms64m)
+  # the serial collector needs the least memory beside the heap
+  has_collector || flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   flags+=(-XX:Tier4InvocationThreshold=250000 -XX:Tier4MinInvocationThreshold=30000 -XX:Tier4CompileThreshold=750000
     -XX:Tier4BackEdgeThreshold=2000000 -XX:CompileCommand=quiet
     '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02')
@@ -177,10 +178,10 @@ backup_tool_flags() {
   flags+=(-Dio.netty.allocator.maxOrder=11 -Dio.netty.allocator.numDirectArenas=1)
 }
 
-# Sets flags for migrate, whose batches die young. The serial collector needs the least memory beside the heap.
+# Sets flags for migrate, whose batches die young.
 migration_flags() {
   backup_tool_flags
-  has_collector || flags+=(-XX:+UseSerialGC -XX:SurvivorRatio=3 -XX:MaxTenuringThreshold=15)
+  has_collector || flags+=(-XX:SurvivorRatio=3 -XX:MaxTenuringThreshold=15)
 }
 
 # Sets flags for a short-lived tool. It may share a container with a node, and the kernel ends all processes of a

@@ -6,12 +6,18 @@
 
 readonly min_memory=768
 
+# Without --memoryMB, a node takes a quarter of the machine, but so much if the machine has it.
+readonly min_default_memory=1200
+
 # Sets wanted_memory to the value of --memoryMB among these arguments or else in the configuration file that they
-# name, or to nothing.
+# name, or to nothing. Sets memory_engine to whether either names that engine.
 find_wanted_memory() {
   local argument before='' config='' line LC_ALL=C
   local key=$'^([^#]*[[:space:]{,."\'])?memoryMB["\']?[[:space:]]*[:=][[:space:]]*["\']?([0-9]+%?)'
-  wanted_memory=
+  local engine=$'^([^#]*[[:space:]{,."\'])?(storageE|e)ngine["\']?[[:space:]]*[:=][[:space:]]*["\']?(inM|m)emory'
+  local in_file=''
+  wanted_memory='' memory_engine=false
+  [[ " $* " =~ ' --storageEngine'[\ =](inM|m)emory' ' ]] && memory_engine=true
   for argument; do
     case $before=$argument in
       --memoryMB=*) wanted_memory=$argument ;;
@@ -24,11 +30,13 @@ find_wanted_memory() {
     before=${argument/=/ }
   done
   # a pipe can be read only once, and is left to the node
-  [[ -z $wanted_memory && -f $config && -r $config ]] || return 0
+  [[ -f $config && -r $config ]] || return 0
   while IFS= read -r line || [[ -n $line ]]; do
-    [[ ${line#$'\xef\xbb\xbf'} =~ $key ]] && wanted_memory=${BASH_REMATCH[2]}
+    line=${line#$'\xef\xbb\xbf'}
+    [[ $line =~ $key ]] && in_file=${BASH_REMATCH[2]}
+    [[ $line =~ $engine ]] && memory_engine=true
   done <"$config"
-  return 0
+  wanted_memory=${wanted_memory:-$in_file}
 }
 
 # Sets heap to the MiB of the last -Xmx among these flags, if there is one.
@@ -47,15 +55,16 @@ take_heap() {
 # Divides so many MiB into heap, direct, cache and runtime.
 divide_memory() {
   # classes, compiled code, stacks and RocksDB's own buffers; the collector's tables and malloc's waste grow with the rest
-  runtime=$((192 + $1 / 16))
+  runtime=$((224 + $1 / 32))
   local replication=128 connections
   local rest=$(($1 - runtime - replication))
-  # a large heap only makes collections longer, and beyond 31 GiB its references take twice the space
-  heap=$((rest * 7 / 10))
-  ((heap > 512 + rest / 3)) && heap=$((512 + rest / 3))
+  # requests and memtables need little, and a large heap only makes collections longer
+  heap=$((512 + ($1 > 2048 ? $1 - 2048 : 0) / 8))
+  # the memory engine has its keys on the heap
+  ${memory_engine:-false} && heap=$((512 + rest / 3))
+  ((heap > rest * 7 / 10)) && heap=$((rest * 7 / 10))
+  # beyond this, references take twice the space
   ((heap > 31744)) && heap=31744
-  # the serial collector of such machines stops the node for as long as it takes to move all that is live
-  ((processors < 4 && heap > 4096)) && heap=4096
   take_heap "${TAPDB_JAVA_OPTS:-}"
   # the limit of the account of connections: see MemoryShares
   connections=$(((heap * 3 + 15) / 16))
@@ -67,43 +76,38 @@ divide_memory() {
   return 0
 }
 
-# Adds to the flags of a node those that follow from --memoryMB among these arguments. Fails if that is too small; the
-# node refuses other bad values.
-with_wanted_memory() {
-  local wanted_memory total heap direct cache runtime
+# Adds to the flags of a node its sizes, which follow from --memoryMB among these arguments or else from the machine.
+# Fails if that number is too small; the node refuses other bad values.
+with_memory() {
+  local wanted_memory memory_engine total heap direct cache runtime
+  measure_memory
   find_wanted_memory "$@"
-  [[ $wanted_memory =~ ^(0|[1-9][0-9]{0,7})(%?)$ ]] || return 0
-  total=${BASH_REMATCH[1]}
-  if [[ -n ${BASH_REMATCH[2]} ]]; then
+  if [[ $wanted_memory =~ ^(0|[1-9][0-9]{0,7})(%?)$ ]]; then
+    total=${BASH_REMATCH[1]}
+    [[ -n ${BASH_REMATCH[2]} ]] || ((total >= min_memory)) || return 1
+    [[ -z ${BASH_REMATCH[2]} ]] || total=$((memory * total / 100))
     # the same percentage has to serve on any machine
-    total=$((memory * total / 100))
     ((total < min_memory)) && total=$min_memory
+    flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total")
+    divide_memory "$total"
+  else
+    total=$((memory / 4 > min_default_memory ? memory / 4 : memory < min_default_memory ? memory : min_default_memory))
+    divide_memory $((total < min_memory ? min_memory : total))
+    ((total < min_memory)) && heap=$((memory / 2 < heap ? memory / 2 : heap))
   fi
-  ((total >= min_memory)) || return 1
-  divide_memory "$total"
-  # the accounts keep direct memory within its part; the JVM's limit ends the node, so it leaves room for a peak
-  flags+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=$((2 * direct))m")
-  flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total" "-Dtapdb.memory.cacheMB=$cache")
+  flags+=("-Xmx${heap}m" "-Xms$((heap < 64 ? heap : 64))m" "-Dtapdb.memory.cacheMB=$cache")
+  # The accounts keep network buffers within their part; Netty's limit ends the node, so it leaves room for a peak.
+  # The JVM's limit also covers the cache, to which --cacheSizeMB may give any size.
+  flags+=("-Dio.netty.maxDirectMemory=$((2 * direct << 20))" "-XX:MaxDirectMemorySize=$((2 * direct + cache + memory))m")
+  with_young_generation
   # By itself, glibc soon takes even blocks of 32 MiB from its heap, whose holes it never returns to the system.
   # Fixing one threshold fixes the other too.
   export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-2097152} MALLOC_TRIM_THRESHOLD_=${MALLOC_TRIM_THRESHOLD_:-16777216}
 }
 
-# Shortens the pauses of the serial collector, which may have to copy the whole young generation, by default a third of
-# the heap. A smaller heap keeps its third: the largest values may find no other room there.
-with_small_young_generation() {
-  local heap
-  take_heap "${flags[*]} ${TAPDB_JAVA_OPTS:-}"
-  [[ ${flags[*]} == *+UseSerialGC* && ${TAPDB_JAVA_OPTS:-} != *-XX:New* ]] && ((heap >= 512)) &&
-    flags+=(-XX:MaxNewSize=64m)
-  return 0
-}
-
-# Lets the serial collector return to the system what a full collection has freed: see HeapTrim. That of Java 21 would
-# collect again whenever the heap has to grow. The JVM refuses ratios that contradict each other, so the user's stand alone.
-with_shrinking_heap() {
-  local all="${flags[*]} ${TAPDB_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
-  ((java_version >= 25)) && [[ $all == *+UseSerialGC* && ! $all =~ HeapFreeRatio|-Xm(in|ax)f ]] &&
-    flags+=(-XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps)
+# Shortens the pauses, which may have to copy the whole young generation, by default a third of the heap. A heap below
+# 512 MiB keeps its third: the largest values may find no other room there.
+with_young_generation() {
+  ((heap >= 512)) && [[ ${TAPDB_JAVA_OPTS:-} != *-XX:New* ]] && ! has_collector && flags+=("-XX:MaxNewSize=$((heap / 8))m")
   return 0
 }

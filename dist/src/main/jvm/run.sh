@@ -130,6 +130,7 @@ start_rehearsal() {
   class_path "$directory"
   node_flags
   with_vector_instructions
+  with_memory
   with_natives "$directory"
   TAPDB_MEMBERS='' "$java_home/bin/java" "${flags[@]}" -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$directory/recording/node" \
     -cp "$class_path" io.tapdb.server.Main --dbpath "$directory/recording/data" --port 0 --oplogSize 64 --replSet rehearsal \
@@ -275,10 +276,7 @@ become_backup_tool() {
     [[ ${TAPDB_JAVA_OPTS:-} == *-Xm* ]] || flags+=(-Xms160m -Xmn128m)
   fi
   # with these and SmallHeap the process stays below 512 MB, unless it holds large collections in memory
-  if [[ $1 == restore ]] && ! has_collector; then
-    flags+=(-XX:+UseSerialGC)
-    [[ ${TAPDB_JAVA_OPTS:-} == *-Xm* ]] || flags+=(-Xms128m -Xmn48m)
-  fi
+  [[ $1 == restore && ${TAPDB_JAVA_OPTS:-} != *-Xm* ]] && ! has_collector && flags+=(-Xms128m -Xmn48m)
   [[ -d ${TMPDIR:-} ]] && flags+=("-Djava.io.tmpdir=$TMPDIR")
   # a node on the same machine comes first, unless the tool is in a hurry
   [[ $1 == backup && ! ${*:2} =~ --follow|--full-speed ]] && type -P nice >/dev/null && priority='nice -n 7'
@@ -312,12 +310,10 @@ run_command() {
       prepare
       class_path "$current"
       node_flags
-      with_wanted_memory "$@" || {
+      with_memory "$@" || {
         say "--memoryMB must be at least $min_memory; see tapdb start --help"
         exit 2
       }
-      with_small_young_generation
-      with_shrinking_heap
       with_vector_instructions "$@"
       with_natives "$current"
       with_archive node
@@ -346,6 +342,7 @@ run_command() {
       prepare
       class_path "$current"
       node_flags
+      with_memory
       with_natives "$current"
       become_node -cp "$class_path" io.tapdb.sim.Main "$@"
       ;;

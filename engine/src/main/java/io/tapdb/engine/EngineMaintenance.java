@@ -211,9 +211,14 @@ public final class EngineMaintenance {
     return ports.cache().footprint();
   }
 
-  /** Makes the record cache hold at most that much, or its full size if that is less. */
-  public void limitRecordCache(long bytes) {
-    ports.cache().limitTo(bytes);
+  /** What the record cache takes of the heap to find its pages. */
+  public Footprint cacheDirectory() {
+    return ports.cache().directoryFootprint();
+  }
+
+  /** Empties the record cache. */
+  public void clearRecordCache() {
+    ports.cache().clear();
   }
 
   /** Statistics of memory and files, by name. */

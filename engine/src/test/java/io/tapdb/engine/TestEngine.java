@@ -26,11 +26,11 @@ import io.tapdb.engine.request.Verbosity;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.session.RetryableWrite;
 import io.tapdb.engine.session.SessionId;
-import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StoreSettings;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.Transaction;
@@ -195,7 +195,7 @@ public final class TestEngine {
               new EnginePorts(
                   base,
                   new HeapSpillStore(),
-                  new CaffeineCache(1 << 20),
+                  PageCache.onHeap(1 << 20),
                   localBase,
                   HeapSpill::new,
                   journal,

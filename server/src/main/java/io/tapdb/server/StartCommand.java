@@ -94,15 +94,15 @@ final class StartCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "memory of the whole process, or N%% of the machine's; heap and caches follow from it"
-              + " (default: little enough for three nodes on this machine)")
+              + " (default: a quarter of the machine, so that it can run three nodes)")
   private String memory;
 
   @Option(
       names = "--cacheSizeMB",
       paramLabel = "N",
       description =
-          "off-heap memory for the block cache, or for all data of the memory engine (default:"
-              + " follows from --memoryMB, or else 1/24 and 1/8 of the machine's)")
+          "off-heap memory for cached documents and indexes, or for all data of the memory engine"
+              + " (default: what the other parts leave of --memoryMB)")
   private Long cacheSize;
 
   @Option(
@@ -293,7 +293,7 @@ final class StartCommand implements Callable<Integer> {
     if (given > 0) {
       return given;
     }
-    return engine.equals(ServerOptions.MEMORY) ? plan.cacheMegabytes() : plan.blockCacheMegabytes();
+    return engine.equals(ServerOptions.MEMORY) && plan.wanted() == null ? 0 : plan.cacheMegabytes();
   }
 
   private Rotation rotation(String fromFile) {

@@ -33,7 +33,9 @@ class LauncherFlagsTest {
         new ProcessBuilder(
             "bash",
             "-c",
-            "set -euo pipefail; jvm_directory=$0; root=$1; source \"$0/flags.sh\"; " + script,
+            "set -euo pipefail; jvm_directory=$0; root=$1; source \"$0/flags.sh\";"
+                + " source \"$0/memory.sh\"; "
+                + script,
             DIRECTORY.toString(),
             root.toString());
     builder.environment().keySet().removeIf(name -> name.startsWith("TAPDB_"));
@@ -45,7 +47,7 @@ class LauncherFlagsTest {
   }
 
   private List<String> flags(String script) throws Exception {
-    return run(script + "node_flags; printf '%s\\n' \"${flags[@]}\"", Map.of());
+    return run(script + "node_flags; with_memory; printf '%s\\n' \"${flags[@]}\"", Map.of());
   }
 
   private void write(String file, String text) throws IOException {
@@ -107,15 +109,15 @@ class LauncherFlagsTest {
   @Test
   void theHeapFitsTheLimit() throws Exception {
     write("proc/meminfo", "MemTotal:       268435456 kB");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx21845m").doesNotContain("-XX:+UseSerialGC");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx8448m", "-XX:+UseParallelGC");
     write("proc/self/cgroup", "0::/tapdb.service");
     write("cgroup/tapdb.service/cpu.max", "200000 100000");
     write("cgroup/tapdb.service/memory.max", "34359738368");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx1365m", "-XX:+UseSerialGC");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx1280m", "-XX:+UseParallelGC");
     write("cgroup/tapdb.service/memory.high", "2147483648");
     assertThat(flags(LARGE_MACHINE)).contains("-Xmx512m");
     write("cgroup/tapdb.service/memory.high", "805306368");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx384m", "-Xms64m");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx274m", "-Xms64m");
     write("cgroup/tapdb.service/memory.high", "100663296");
     assertThat(flags(LARGE_MACHINE)).contains("-Xmx48m", "-Xms48m");
   }
@@ -130,9 +132,13 @@ class LauncherFlagsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 1", "4, 4"})
-  void mallocHasOneArenaUnlessTheUserWantsMore(String given, String arenas) throws Exception {
-    String script = LARGE_MACHINE + "node_flags; printenv MALLOC_ARENA_MAX";
+  @CsvSource({"2, '', 1", "8, '', 2", "64, '', 4", "2, 16, 16"})
+  void mallocHasFewArenasUnlessTheUserWantsMore(int processors, String given, String arenas)
+      throws Exception {
+    String script =
+        "nproc() { echo "
+            + processors
+            + "; }; java_version=25; node_flags; printenv MALLOC_ARENA_MAX";
     assertThat(run(script, Map.of("MALLOC_ARENA_MAX", given))).containsExactly(arenas);
   }
 
@@ -150,12 +156,11 @@ class LauncherFlagsTest {
     "JDK_JAVA_OPTIONS, -XX:+UseParallelGC, false",
     "TAPDB_JAVA_OPTS, -XX:+UseNUMA -XX:+DisableExplicitGC, true"
   })
-  void noProcessGetsASecondCollector(String variable, String value, boolean serial)
-      throws Exception {
+  void noProcessGetsASecondCollector(String variable, String value, boolean own) throws Exception {
     for (String kind : List.of("node_flags", "tool_flags", "backup_tool_flags")) {
       String script = "nproc() { echo 2; }; java_version=25; " + kind + "; echo \"${flags[@]}\"";
       String flags = run(script, Map.of(variable, value)).getFirst();
-      assertThat(flags.contains("-XX:+UseSerialGC")).as(kind).isEqualTo(serial);
+      assertThat(flags.matches(".*-XX:[+]Use\\w+GC.*")).as(kind).isEqualTo(own);
     }
   }
 
@@ -203,9 +208,7 @@ class LauncherFlagsTest {
 
   @Test
   void aNodeWithALimitOfMemoryReturnsLargeBlocksToTheSystem() throws Exception {
-    String script =
-        "source $0/memory.sh; processors=2; with_wanted_memory --memoryMB 768;"
-            + " printenv MALLOC_MMAP_THRESHOLD_";
+    String script = "with_memory --memoryMB 768;" + " printenv MALLOC_MMAP_THRESHOLD_";
     assertThat(run(script, Map.of("MALLOC_MMAP_THRESHOLD_", ""))).containsExactly("2097152");
   }
 
@@ -225,7 +228,7 @@ class LauncherFlagsTest {
         .containsExactly(added ? "- --add-modules=jdk.incubator.vector" : "-");
   }
 
-  /** Except for the heap size, and the reaction when the heap is full. */
+  /** Except for the sizes, and the reaction when the heap is full. */
   @Test
   void testsRunWithTheFlagsOfNodes() throws Exception {
     List<String> flags =
@@ -235,7 +238,10 @@ class LauncherFlagsTest {
         .containsAll(
             flags.stream()
                 .filter(flag -> flag.matches("(-XX:|--add-|--enable-).*"))
-                .filter(flag -> !flag.equals("-XX:+ExitOnOutOfMemoryError"))
+                .filter(
+                    flag ->
+                        !flag.matches(
+                            "-XX:([+]ExitOnOutOfMemoryError|Max(New|DirectMemory)Size=.*)"))
                 .toList());
   }
 }

@@ -80,7 +80,7 @@ public record FillIndexes(
     int records = 0;
     long bytes = 0;
     KeyRange rest = new KeyRange(Tables.recordKey(afterRecordId + 1), null);
-    try (EntryCursor cursor = view.snapshot().scan(present.recordTable(), rest, false)) {
+    try (EntryCursor cursor = view.snapshot().scanAndCache(present.recordTable(), rest, false)) {
       while (records < CHUNK_RECORDS && bytes < CHUNK_BYTES && cursor.next()) {
         last = Tables.recordId(cursor.key());
         Doc document = new Doc(cursor.value());

@@ -157,7 +157,7 @@ final class TargetCollection {
   }
 
   private void addHolders(IndexEntry index, byte[] key, Set<Long> holders) {
-    try (EntryCursor found = snapshot.scan(index.table(), KeyRange.prefix(key), false)) {
+    try (EntryCursor found = snapshot.scanAndCache(index.table(), KeyRange.prefix(key), false)) {
       while (found.next()) {
         holders.add(Tables.recordId(found.key()));
       }

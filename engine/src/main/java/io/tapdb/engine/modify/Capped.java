@@ -64,7 +64,7 @@ final class Capped {
    */
   boolean trim(int max) {
     KeyRange all = KeyRange.ALL;
-    try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), all, false)) {
+    try (EntryCursor oldest = view.snapshot().scanAndCache(collection.recordTable(), all, false)) {
       for (int i = 0; i < max && isOver() && !plan.isFull() && oldest.next(); i++) {
         remove(Tables.recordId(oldest.key()), new Doc(oldest.value()));
       }
@@ -88,7 +88,7 @@ final class Capped {
       return;
     }
     KeyRange rest = new KeyRange(Tables.recordKey(lastRemoved + 1), null);
-    try (EntryCursor oldest = view.snapshot().scan(collection.recordTable(), rest, false)) {
+    try (EntryCursor oldest = view.snapshot().scanAndCache(collection.recordTable(), rest, false)) {
       while (mustRemove() && oldest.next()) {
         lastRemoved = Tables.recordId(oldest.key());
         remove(lastRemoved, new Doc(oldest.value()));

@@ -53,7 +53,7 @@ public record IdLookup(IndexEntry index, List<Value> ids, Filter filter) impleme
         reader.tick();
         byte[] key = KeyWriter.keyOf(node.ids.get(at++));
         int table = node.index.table();
-        byte[] entry = node.ids.size() == 1 ? reader.get(table, key) : reader.idEntry(table, key);
+        byte[] entry = reader.get(table, key);
         stats.keysExamined += entry == null ? 0 : 1;
         if (entry != null && take(row, Tables.recordId(entry, 0))) {
           return true;

@@ -192,14 +192,7 @@ public class Reader implements AutoCloseable {
   public byte[] get(int table, byte[] key) {
     number();
     checkIndex(table);
-    return view.snapshot().indexEntry(table, key, collection.recordTable());
-  }
-
-  /** The same for one of many keys of the index on {@code _id}. */
-  byte[] idEntry(int table, byte[] key) {
-    number();
-    checkIndex(table);
-    return view.snapshot().idEntry(table, key, collection.recordTable());
+    return view.snapshot().get(table, key);
   }
 
   /** Whether a row that was found in an earlier snapshot still has its key. */
@@ -215,10 +208,6 @@ public class Reader implements AutoCloseable {
     number();
     if (table != collection.recordTable()) {
       checkIndex(table);
-      byte[] start = reverse ? range.high() : range.low();
-      if (start != null) {
-        view.snapshot().prepareSeek(table, start, collection.recordTable());
-      }
     }
     hold(CURSOR_BYTES);
     EntryCursor cursor = view.snapshot().scanAndCache(table, range, reverse);

@@ -2,109 +2,85 @@
 package io.tapdb.engine.store;
 
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 
 /**
- * Frequently read values of the stable store, by key: records, pages of records, and entries of
- * {@code _id} indexes. {@link KeyPages} share its memory.
+ * Keeps parts of the stable store's tables in memory, ready to be read. Thread-safe.
  *
- * <p>A cached value records the flush at which it was read, and is valid until a flush changes its
- * key. The store keeps the cache coherent by the order of steps described in {@link VersionStore};
- * a cache must make each of its methods atomic for one key. Thread-safe.
+ * <p>The cache follows the newest state of the stable store, by the order of steps that {@link
+ * StoreMaintenance} describes. Each cached part has the timestamp of the state that it shows.
  */
 public interface RecordCache {
-  /**
-   * A value of the stable store.
-   *
-   * @param flush the number of the flush after which it was read or written
-   */
-  record Cached(byte[] value, long flush) {}
 
-  /** Something that is looked up elsewhere, but takes the cache's memory and is evicted by it. */
-  interface Guest {
-    int heapBytes();
+  /** One reader's state of the stable store, which answers what the cache cannot. */
+  interface Source {
+    /** The timestamp of the newest entry in this state. */
+    long timestamp();
 
-    /** The same for an earlier guest with the same content, so that its use is remembered. */
-    int popularityHash();
+    /** Whether the store still has this state, so that what is read from it may be cached. */
+    boolean isNewest();
 
-    /** Makes it unreachable; on any thread, and must not call the cache. */
-    void evicted();
+    /** Whether the reader must not wait for a disk. */
+    boolean isMemoryOnly();
+
+    /** The size of a collection by its table of records; {@code NONE} for any other table. */
+    CollectionTotals totals(int table);
+
+    /** The value of the key, or null. */
+    byte[] read(int table, byte[] key);
+
+    /**
+     * Iterates over a range of a table.
+     *
+     * @param isLong whether it is likely to pass many blocks of the files, and each only once
+     */
+    EntryCursor read(int table, KeyRange range, boolean reverse, boolean isLong);
   }
 
   /** A cache that stores nothing. */
-  RecordCache NONE =
-      new RecordCache() {
-        @Override
-        public Cached get(int table, byte[] key) {
-          return null;
-        }
+  RecordCache NONE = new RecordCache() {};
 
-        @Override
-        public void fill(int table, byte[] key, Cached value, BooleanSupplier stillCurrent) {}
-
-        @Override
-        public void replace(int table, byte[] key, Cached value) {}
-
-        @Override
-        public void remove(int table, byte[] key) {}
-      };
-
-  /** The cached value of the key, or null. */
-  Cached get(int table, byte[] key);
-
-  /** Counts a read that the cache has answered, or not, for its statistics. */
-  default void count(boolean hit) {}
-
-  /** False once it has had to evict something. */
-  default boolean hasRoom() {
-    return true;
+  /**
+   * The value of a key, or null.
+   *
+   * @param upTo the answer may be that of any state from the source's up to this timestamp
+   */
+  default byte[] get(Source source, int table, byte[] key, long upTo) {
+    return source.read(table, key);
   }
 
-  /** Whether a value should be filled that the stable store has answered from its own memory. */
-  default boolean wantsCheapValue() {
-    return true;
+  /** Iterates over a range of a table, with the same freedom as {@link #get}. */
+  default EntryCursor scan(Source source, int table, KeyRange range, boolean reverse, long upTo) {
+    return source.read(table, range, reverse, false);
   }
 
-  /** Notes that a key was not cached, and tells whether that happened recently before. */
-  default boolean missesAgain(int table, byte[] key) {
-    return true;
+  /** Whether anything of a table is cached; waits for readers that are adding something. */
+  default boolean holds(int table) {
+    return false;
   }
 
-  /** Caches a value that was just read, if it is still current once the key is locked. */
-  void fill(int table, byte[] key, Cached value, BooleanSupplier stillCurrent);
+  /**
+   * Applies a flush to what is cached of a table, while no source is the newest.
+   *
+   * @param changes new values, removals and {@link RecordPatch}es
+   * @param timestamp that of the new state
+   */
+  default void refresh(int table, EntryCursor changes, long timestamp) {}
 
-  /** How many bytes it may hold at the moment. */
-  default long maxBytes() {
-    return Long.MAX_VALUE;
-  }
+  /** Forgets a table. */
+  default void drop(int table) {}
 
-  /** What it holds, and the most that it may hold when nothing else needs the room. */
+  /** Forgets everything. */
+  default void clear() {}
+
+  /** What the cached data take, and the most that they may take. */
   default Footprint footprint() {
     return Footprint.NONE;
   }
 
-  /** Lowers {@link #maxBytes} to that, or raises it, at most to where it began. One at a time. */
-  default void limitTo(long bytes) {}
-
-  /** False if no value of the table has been filled, or is being filled. */
-  default boolean mayHold(int table) {
-    return true;
+  /** What the means to find those data take of the heap. */
+  default Footprint directoryFootprint() {
+    return Footprint.NONE;
   }
-
-  /** Replaces a cached value; does nothing if the key is not cached. */
-  void replace(int table, byte[] key, Cached value);
-
-  void remove(int table, byte[] key);
-
-  default void admit(Guest guest) {
-    guest.evicted();
-  }
-
-  /** Notes that a guest is used. */
-  default void touch(Guest guest) {}
-
-  /** Gives back the memory of a guest that is no longer reachable. */
-  default void release(Guest guest) {}
 
   /** Statistics of the cache for {@code serverStatus}, by name. */
   default Map<String, Long> statistics() {

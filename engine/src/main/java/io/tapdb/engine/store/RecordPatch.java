@@ -90,7 +90,7 @@ public final class RecordPatch {
   }
 
   /** Whether a value of a layer, which may be null, is a patch. */
-  static boolean isPatch(int table, byte[] value) {
+  public static boolean isPatch(int table, byte[] value) {
     return value != null
         && value.length > HEADER_BYTES
         && Tables.kind(table) == Tables.RECORDS
@@ -103,7 +103,7 @@ public final class RecordPatch {
   }
 
   /** The record that a patch makes of the one that it was made for. */
-  static byte[] apply(byte[] patch, byte[] before) {
+  public static byte[] apply(byte[] patch, byte[] before) {
     byte[] after = new byte[recordLength(patch)];
     Pieces piece = new Pieces(patch);
     while (piece.next()) {

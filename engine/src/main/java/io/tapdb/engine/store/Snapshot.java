@@ -18,6 +18,13 @@ public final class Snapshot implements AutoCloseable {
   private final View view;
   private final CachedBase base;
   private final long timestamp;
+
+  /**
+   * Up to this timestamp the layers hide every key that has changed since the stable store's state.
+   * So the cache may show any state in between, such as that of a flush in progress.
+   */
+  private final long hiddenUpTo;
+
   private boolean memoryOnly;
   private boolean scansMemory;
 
@@ -32,6 +39,8 @@ public final class Snapshot implements AutoCloseable {
     this.view = view;
     this.base = new CachedBase(store, view);
     this.timestamp = timestamp;
+    long last = view.lastTimestamp();
+    this.hiddenUpTo = Long.compareUnsigned(timestamp, last) < 0 ? timestamp : last;
   }
 
   /** The timestamp of the newest entry that this snapshot shows. */
@@ -45,6 +54,7 @@ public final class Snapshot implements AutoCloseable {
    */
   public Snapshot memoryOnly() {
     memoryOnly = true;
+    base.memoryOnly();
     return this;
   }
 
@@ -89,7 +99,7 @@ public final class Snapshot implements AutoCloseable {
 
   /** Whether this snapshot holds memory that a new one would not. */
   public boolean isOutdated() {
-    return store.currentFlush() != view.flush();
+    return store.currentState() != view.state();
   }
 
   /** Whether so much has been read that it may have taken long. */
@@ -127,7 +137,9 @@ public final class Snapshot implements AutoCloseable {
       patches = patches == null ? new ArrayList<>() : patches;
       patches.add(version.value);
     }
-    return patched(checkedLength(base.record(table, recordId, memoryOnly)), patches);
+    // a patch needs the very record that it was made for
+    long upTo = patches == null ? hiddenUpTo : view.firstTimestamp();
+    return patched(checkedLength(base.get(table, Tables.recordKey(recordId), upTo)), patches);
   }
 
   /** A record after its patches, which may be null. */
@@ -150,27 +162,11 @@ public final class Snapshot implements AutoCloseable {
   public byte[] get(int table, byte[] key) {
     Version version = unflushed(table, key);
     if (version == null) {
-      return base.get(table, key, memoryOnly);
+      return base.get(table, key, hiddenUpTo);
     }
     return RecordPatch.isPatch(table, version.value)
         ? committed(table, Tables.recordId(key))
         : version.value;
-  }
-
-  /** The same for one of many keys of the index on {@code _id} of a collection. */
-  public byte[] idEntry(int table, byte[] key, int recordTable) {
-    Version version = unflushed(table, key);
-    return version != null ? version.value : base.idEntry(table, key, recordTable, memoryOnly);
-  }
-
-  /** The same for a single key of an index of a collection. */
-  public byte[] indexEntry(int table, byte[] key, int recordTable) {
-    return base.isLarge(recordTable) ? idEntry(table, key, recordTable) : get(table, key);
-  }
-
-  /** Prepares a scan of an index of a collection that begins at this key. */
-  public void prepareSeek(int table, byte[] key, int recordTable) {
-    base.prepareSeek(table, key, recordTable, memoryOnly);
   }
 
   private Version unflushed(int table, byte[] key) {
@@ -197,12 +193,12 @@ public final class Snapshot implements AutoCloseable {
     }
   }
 
-  /** Iterates over a range of a table; to be closed before this snapshot. */
+  /** Iterates over a range of a table, past the record cache; to be closed before this snapshot. */
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
     return scan(table, range, reverse, false);
   }
 
-  /** The same for a query, which may well be repeated: what it reads is cached. */
+  /** Like {@link #scan}, but through the record cache: for what may well be read again. */
   public EntryCursor scanAndCache(int table, KeyRange range, boolean reverse) {
     return scan(table, range, reverse, true);
   }
@@ -274,9 +270,9 @@ public final class Snapshot implements AutoCloseable {
       records += totals(table).records();
     }
     EntryCursor stored =
-        memoryOnly
-            ? base.scanFromMemory(table, range, reverse)
-            : base.scan(table, range, reverse, caches);
+        caches
+            ? base.scan(table, range, reverse, hiddenUpTo)
+            : base.read(table, range, reverse, base.totals(table).bytes() > stable().cacheBytes());
     return merged(table, cursors, stored, reverse);
   }
 
@@ -321,13 +317,13 @@ public final class Snapshot implements AutoCloseable {
    * The counts of a collection in the stable store, without what is only in memory and in the log.
    */
   public CollectionTotals flushedTotals(int recordTable) {
-    byte[] row = base.get(Tables.COUNTERS, CollectionTotals.key(recordTable), memoryOnly);
+    byte[] row = base.read(Tables.COUNTERS, CollectionTotals.key(recordTable));
     return row == null ? CollectionTotals.NONE : CollectionTotals.decode(row, 0);
   }
 
   /** The {@link CollectionTotals#olderWrite} of a collection. */
   public long olderWrite(int recordTable) {
-    byte[] row = base.get(Tables.COUNTERS, CollectionTotals.key(recordTable), memoryOnly);
+    byte[] row = base.read(Tables.COUNTERS, CollectionTotals.key(recordTable));
     return row == null ? 0 : CollectionTotals.decode(row, timestamp).olderWrite();
   }
 
@@ -354,7 +350,7 @@ public final class Snapshot implements AutoCloseable {
     if (Tables.kind(table) == Tables.POINT) {
       return get(table, prefix) != null;
     }
-    try (EntryCursor cursor = scan(table, KeyRange.prefix(prefix), false)) {
+    try (EntryCursor cursor = scanAndCache(table, KeyRange.prefix(prefix), false)) {
       return cursor.next();
     }
   }

@@ -45,11 +45,6 @@ record SplitSnapshot(
   }
 
   @Override
-  public byte[] getOnce(int table, byte[] key) {
-    return Tables.isInMemory(table) ? get(table, key) : disk.getOnce(table, key);
-  }
-
-  @Override
   public boolean mayHave(int table, byte[] key) {
     return Tables.isInMemory(table) ? get(table, key) != null : disk.mayHave(table, key);
   }

@@ -16,11 +16,6 @@ public interface StableSnapshot extends AutoCloseable {
   /** The value of the key, or null. */
   byte[] get(int table, byte[] key);
 
-  /** Like {@link #get}, for a key whose neighbours will not be read soon, and so are not cached. */
-  default byte[] getOnce(int table, byte[] key) {
-    return get(table, key);
-  }
-
   /** Whether the key may exist, decided without reading from disk: false means that it does not. */
   boolean mayHave(int table, byte[] key);
 

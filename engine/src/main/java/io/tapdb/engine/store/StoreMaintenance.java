@@ -20,15 +20,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <ol>
  *   <li>the layer's entries and its last optime are written atomically and durably to the stable
  *       store;
- *   <li>the number of the flush is incremented: from now on values read before must not be put into
- *       the cache;
- *   <li>each key of the layer is updated in the cache, or removed from it, and so is its page;
+ *   <li>the number of the state is incremented: from now on nothing read before is cached;
+ *   <li>the layer's changes are applied to the cached pages, which get the layer's last timestamp;
  *   <li>a view without the layer, over the new state, replaces the old one.
  * </ol>
  *
  * Until the last step readers find the layer's keys in the layer, so they do not look them up in
- * the cache; after it the cache is current. A reader of an old view ignores values of a later flush
- * than its own. So a cached value is never too old or too new.
+ * the cache; after it the cache is current. A reader ignores pages with a later timestamp than its
+ * own. So a cached value is never too old or too new.
  */
 public final class StoreMaintenance {
   /** Stepping over so many long runs of removed entries costs about as much as a small flush. */
@@ -252,8 +251,8 @@ public final class StoreMaintenance {
     droppedTables.flushed(oldest.dropped());
     counters.forget(oldest.dropped());
     longRuns.set(0);
-    long number = store.nextFlush();
-    CachedBase.refresh(store, oldest, number);
+    store.nextState();
+    CachedBase.refresh(store.cache(), oldest);
     synchronized (store) {
       sealed.removeOldest();
       View before = store.viewAfterFlush(oldest.last());

@@ -27,9 +27,6 @@ public final class VersionStore implements AutoCloseable {
   private final StableStore stableStore;
   private final SpillStore spillStore;
   private final RecordCache cache;
-  private final KeyPages keyPages;
-  private final ReadAhead readAhead = new ReadAhead();
-  private final ReadAhead keysAhead = new ReadAhead();
   private final StoreSettings settings;
   private final StoreRoom room;
   private final History history;
@@ -44,7 +41,8 @@ public final class VersionStore implements AutoCloseable {
   private OpTime lastPut;
   private volatile View view;
   private volatile OpTime published;
-  private volatile long flush;
+  private volatile long state;
+  private long flushes;
   private volatile boolean closed;
 
   /**
@@ -56,7 +54,7 @@ public final class VersionStore implements AutoCloseable {
     this.stableStore = base;
     this.spillStore = scratch;
     this.cache = cache;
-    this.keyPages = new KeyPages(cache);
+    cache.clear();
     this.settings = settings;
     this.room = new StoreRoom(settings, base, this::unflushedBytes);
     this.history = new History(settings);
@@ -71,7 +69,7 @@ public final class VersionStore implements AutoCloseable {
   }
 
   private View.SharedBase shareStableStore(OpTime flushed) {
-    return new View.SharedBase(stableStore.snapshot(), flush, flushed.timestamp());
+    return new View.SharedBase(stableStore.snapshot(), state, flushed.timestamp());
   }
 
   private void readCounters() {
@@ -106,21 +104,9 @@ public final class VersionStore implements AutoCloseable {
     return maintenance;
   }
 
-  KeyPages keyPages() {
-    return keyPages;
-  }
-
-  ReadAhead readAhead() {
-    return readAhead;
-  }
-
-  /** For the indexes of collections that do not fit into the cache. */
-  ReadAhead keysAhead() {
-    return keysAhead;
-  }
-
-  long currentFlush() {
-    return flush;
+  /** The number of the stable store's newest state. */
+  long currentState() {
+    return state;
   }
 
   /** The newest entry visible to readers. */
@@ -223,12 +209,19 @@ public final class VersionStore implements AutoCloseable {
   /** Permanently empties tables of the stable store, before anything has been put or read. */
   public synchronized void clear(List<Integer> tables) throws IOException {
     stableStore.dropTables(tables);
-    renewBase();
+    forget(tables);
   }
 
   /** Permanently deletes the beginning of a table of the stable store; by maintenance only. */
   public synchronized void dropBefore(int table, byte[] key) throws IOException {
     stableStore.dropBefore(table, key);
+    forget(List.of(table));
+  }
+
+  /** Follows a change of tables in the stable store that no flush has made. */
+  private void forget(List<Integer> tables) {
+    nextState();
+    tables.forEach(cache::drop);
     renewBase();
   }
 
@@ -342,11 +335,9 @@ public final class VersionStore implements AutoCloseable {
 
   // ---- maintenance ----
 
-  /** Increments the number of the flush, and returns it. */
-  long nextFlush() {
-    long number = flush + 1;
-    flush = number;
-    return number;
+  /** Outdates all views, so that nothing that they read is cached any more. */
+  synchronized void nextState() {
+    state = state + 1;
   }
 
   /**
@@ -355,6 +346,7 @@ public final class VersionStore implements AutoCloseable {
    * @return the old view, which the caller has to release
    */
   View viewAfterFlush(OpTime flushed) {
+    flushes++;
     View before = view;
     view = new View(sealed.withActive(active), shareStableStore(flushed), views);
     return before;
@@ -386,7 +378,7 @@ public final class VersionStore implements AutoCloseable {
         "spilledLayers",
         sealed.spilled(),
         "flushes",
-        flush);
+        flushes);
   }
 
   /** What unflushed versions and the history take of the heap. */
@@ -420,6 +412,7 @@ public final class VersionStore implements AutoCloseable {
       history.clear().forEach(View::release);
       view.release();
     }
+    cache.clear();
     spillStore.close();
     stableStore.close();
   }

@@ -18,18 +18,18 @@ final class View {
   private final AtomicInteger holders = new AtomicInteger(1);
 
   /**
-   * A state of the stable store that several views share: the number of the flush that made it, and
-   * the timestamp of the newest entry in it.
+   * A state of the stable store that several views share: its number, and the timestamp of the
+   * newest entry in it.
    */
   static final class SharedBase {
     private final StableSnapshot snapshot;
-    private final long flush;
+    private final long number;
     private final long timestamp;
     private final AtomicInteger holders = new AtomicInteger();
 
-    SharedBase(StableSnapshot snapshot, long flush, long timestamp) {
+    SharedBase(StableSnapshot snapshot, long number, long timestamp) {
       this.snapshot = snapshot;
-      this.flush = flush;
+      this.number = number;
       this.timestamp = timestamp;
     }
 
@@ -100,8 +100,8 @@ final class View {
     return base.snapshot;
   }
 
-  long flush() {
-    return base.flush;
+  long state() {
+    return base.number;
   }
 
   /** The oldest timestamp that can be read. */

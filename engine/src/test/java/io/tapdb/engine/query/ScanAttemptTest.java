@@ -36,6 +36,8 @@ class ScanAttemptTest {
 
   private void indexed(int count, int padding) {
     engine.createIndex("{key: {a: 1}, name: 'a'}");
+    // caches the index, which is one use of it
+    engine.find(query("{a: 0}"));
     insert(count, padding);
   }
 
@@ -94,6 +96,15 @@ class ScanAttemptTest {
   }
 
   @Test
+  void norAnIndexThatHasYetToBeCached() {
+    engine.createIndex("{key: {a: 1}, name: 'a'}");
+    insert(10, 0);
+    assertLeftToAWorker(query("{a: 1}"));
+    engine.find(query("{a: 2}"));
+    assertServed(query("{a: 1}"), 10);
+  }
+
+  @Test
   void norARangeOfKeysThatAreNewerThanTheRead() {
     indexed(1, 0);
     ReadAt before = ReadAt.entry(engine.log.getLast().opTime().timestamp());
@@ -108,6 +119,6 @@ class ScanAttemptTest {
     assertThat(attempt(query("{a: {$lt: 20}}"), 3)).hasSize(20);
     assertThat(engine.engine().reads().plans(TestEngine.COLL).orElseThrow().indexUses("here"))
         .extracting(index -> index.get("accesses").doc().get("ops").int64())
-        .containsExactly(0L, 1L);
+        .containsExactly(0L, 2L);
   }
 }

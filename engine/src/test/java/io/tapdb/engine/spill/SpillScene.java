@@ -19,8 +19,8 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.UpdateResult;
 import io.tapdb.engine.request.UpdateStatement;
 import io.tapdb.engine.searchindex.SearchIndexes;
-import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.MemoryTables;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.engine.write.Journal;
@@ -62,7 +62,7 @@ final class SpillScene {
             new EnginePorts(
                 RocksStableStore.open(directory.resolve("base"), 8 << 20),
                 new RocksSpillStore(directory.resolve("scratch")),
-                new CaffeineCache(heap / 4),
+                PageCache.onHeap(heap / 4),
                 RocksStableStore.openLogged(directory.resolve("local"), 8 << 20),
                 () -> null,
                 new Forgetful(),

@@ -3,8 +3,8 @@ package io.tapdb.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.testkit.Eventually;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,7 @@ class CacheCoherenceTest {
   private static final int RECORDS = Tables.id(20, Tables.RECORDS);
   private static final int INDEX = Tables.id(21, Tables.RANGE);
   private static final int KEYS = 200;
+  private static final int RECORD_BYTES = 240;
   private static final long ENTRIES = 400_000;
   private static final long FLUSHES = 50;
 
@@ -34,10 +35,10 @@ class CacheCoherenceTest {
   @Test
   @Timeout(60)
   void cachedValuesAreNeverTooOldOrTooNew() throws Exception {
-    StoreSettings settings = new StoreSettings(60_000, 1 << 20, 1 << 24, 200_000, 1000);
+    StoreSettings settings = new StoreSettings(150_000, 1 << 22, 1 << 26, 500_000, 1000);
     VersionStore store =
         new VersionStore(
-            new HeapStableStore(), new HeapSpillStore(), new CaffeineCache(30_000), settings);
+            new HeapStableStore(), new HeapSpillStore(), PageCache.onHeap(48 << 10), settings);
     AtomicBoolean done = new AtomicBoolean();
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
@@ -57,7 +58,8 @@ class CacheCoherenceTest {
       // on a busy machine maintenance may rarely run: continue until it has
       for (long entry = 1; entry <= ENTRIES || flushes(store) <= FLUSHES; entry++) {
         OpTime opTime = new OpTime(entry, 1);
-        byte[] value = ByteBuffer.allocate(8).putLong(entry).array();
+        // the records exceed the cache, so that frames are reused under their readers
+        byte[] value = ByteBuffer.allocate(RECORD_BYTES).putLong(entry).array();
         store.put(RECORDS, Tables.recordKey(entry % KEYS), opTime, value);
         if (entry % INDEXED == 0) {
           store.put(INDEX, Tables.recordKey(entry / INDEXED % KEYS), opTime, value);
@@ -74,26 +76,6 @@ class CacheCoherenceTest {
       done.set(true);
       threads.shutdownNow();
     }
-  }
-
-  @Test
-  @Timeout(60)
-  void aFlushWaitsForAFillThatHasPassedItsCheck() throws InterruptedException {
-    CaffeineCache cache = new CaffeineCache(30_000);
-    byte[] key = Tables.recordKey(1);
-    RecordCache.Cached flushed = new RecordCache.Cached(new byte[] {2}, 1);
-    Thread flush = new Thread(() -> cache.replace(RECORDS, key, flushed));
-    cache.fill(
-        RECORDS,
-        key,
-        new RecordCache.Cached(new byte[] {1}, 0),
-        () -> {
-          flush.start();
-          Eventually.until(() -> flush.getState() != Thread.State.RUNNABLE);
-          return true;
-        });
-    flush.join();
-    assertThat(cache.get(RECORDS, key)).isSameAs(flushed);
   }
 
   private static long flushes(VersionStore store) {

@@ -4,6 +4,9 @@ package io.tapdb.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.engine.HeapHeld;
+import io.tapdb.engine.store.cache.PageCache;
+import io.tapdb.oplog.OpTime;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -16,27 +19,40 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeapBudgetsTest {
   private static final int BUDGET = 24 << 20;
 
-  /**
-   * Records, short and long, and entries of an index on {@code _id}, which consist mostly of the
-   * key.
-   */
   @ParameterizedTest
-  @CsvSource({"8, 60", "8, 3000", "13, 8", "900, 8", "4000, 8"})
-  void cacheStaysWithinItsShareOfTheHeap(int keyBytes, int valueBytes) {
-    int enough = 2 * BUDGET / (keyBytes + valueBytes + 150);
+  @CsvSource({"RECORDS, 8, 1000", "RANGE, 20, 0", "POINT, 900, 8"})
+  void cacheKnowsWhatItHoldsOnTheHeap(String kind, int keyBytes, int valueBytes)
+      throws IOException {
+    int table = Tables.id(20, kindOf(kind));
+    PageCache cache = PageCache.offHeap(2L * BUDGET, BUDGET);
+    try (VersionStore store =
+        new VersionStore(
+            new HeapStableStore(), new HeapSpillStore(), cache, StoreSettings.ofHeap(1L << 30))) {
+      OpTime at = new OpTime(1, 1);
+      for (int i = 0; i < BUDGET / 2 / (keyBytes + valueBytes + 50); i++) {
+        store.put(table, key(i, keyBytes), at, new byte[valueBytes]);
+        store.count(table, 1, valueBytes, i, 0);
+      }
+      store.publish(at);
+      store.seal();
+      store.maintenance().advanceStable(at);
+      store.maintenance().maintain(0);
+      long held = HeapHeld.by(() -> readAll(store, table));
 
-    long held =
-        HeapHeld.by(
-            () -> {
-              CaffeineCache cache = new CaffeineCache(BUDGET);
-              for (int i = 0; i < enough; i++) {
-                RecordCache.Cached value = new RecordCache.Cached(new byte[valueBytes], 1);
-                cache.fill(Tables.id(20, Tables.POINT), key(i, keyBytes), value, () -> true);
-              }
-              return cache;
-            });
+      long counted = cache.directoryFootprint().bytes();
+      assertThat(held).isLessThan(counted / 10 * 12 + (64 << 10));
+      assertThat(counted).isPositive();
+    }
+  }
 
-    assertThat(held).isBetween(BUDGET / 10 * 8L, BUDGET / 10 * 11L);
+  private static VersionStore readAll(VersionStore store, int table) {
+    try (Snapshot snapshot = store.open();
+        EntryCursor all = snapshot.scanAndCache(table, KeyRange.ALL, false)) {
+      while (all.next()) {
+        assertThat(all.value()).isNotNull();
+      }
+    }
+    return store;
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -136,7 +137,7 @@ class RecordPatchTest {
         new VersionStore(
             new HeapStableStore(),
             new HeapSpillStore(),
-            new CaffeineCache(3 * LENGTH),
+            PageCache.onHeap(8L * LENGTH),
             new StoreSettings(3 * LENGTH, LENGTH / 2, 1 << 24, 10 * LENGTH, 1000));
     private final List<NavigableMap<Long, byte[]>> states = new ArrayList<>();
     private int patches;

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.HeapHeld;
 import io.tapdb.engine.column.SeriesKey;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class SeriesMemoryTest {
           new VersionStore(
               stable,
               new HeapSpillStore(),
-              new CaffeineCache(1 << 20),
+              PageCache.onHeap(1 << 20),
               StoreSettings.ofHeap(1L << 30));
       addSeries(store, 1000);
       long held = HeapHeld.by(() -> addSeries(store, MANY));

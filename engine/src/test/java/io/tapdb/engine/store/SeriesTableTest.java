@@ -9,6 +9,7 @@ import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.document.bson.RandomBson;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.column.SeriesKey;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class SeriesTableTest {
         new VersionStore(
             stable,
             new HeapSpillStore(),
-            new CaffeineCache(1 << 20),
+            PageCache.onHeap(1 << 20),
             StoreSettings.ofHeap(1L << 30));
     final NavigableMap<byte[], byte[]> ordered = new TreeMap<>(Arrays::compareUnsigned);
     final NavigableMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);

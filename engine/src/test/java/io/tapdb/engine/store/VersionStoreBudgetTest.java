@@ -166,7 +166,7 @@ class VersionStoreBudgetTest {
     assertThat(store.maintenance().maintain(0)).isFalse();
     assertThat(flushes).containsExactly(at(2), at(4), at(6));
     assertThat(statistic(store, "flushes")).isEqualTo(3);
-    assertThat(store.currentFlush()).isEqualTo(3);
+    assertThat(store.currentState()).isEqualTo(3);
     assertThat(store.flushed()).isEqualTo(at(6));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
@@ -50,7 +51,7 @@ class VersionStoreTest {
     }
 
     private void start() {
-      store = new VersionStore(base, scratch, new CaffeineCache(20_000), SMALL);
+      store = new VersionStore(base, scratch, PageCache.onHeap(64 << 10), SMALL);
       for (int entry = (int) Math.max(0, store.flushed().timestamp()) + 1;
           entry < log.size();
           entry++) {
@@ -294,7 +295,7 @@ class VersionStoreTest {
 
   @Test
   void readsThatMayOnlyUseMemorySayWhenTheyWouldBlock() throws IOException {
-    VersionStore store = new VersionStore(base, scratch, new CaffeineCache(1 << 20), SMALL);
+    VersionStore store = new VersionStore(base, scratch, PageCache.onHeap(1 << 20), SMALL);
     fill(store, 1, 3);
     try (Snapshot snapshot = store.open().memoryOnly()) {
       assertThat(snapshot.record(RECORDS, 1)).isNotNull();
@@ -347,7 +348,7 @@ class VersionStoreTest {
   void countsShowWhenTheirEntryDoesAndGoWithTheCollection() throws IOException {
     VersionStore store =
         new VersionStore(
-            new HeapStableStore(), new HeapSpillStore(), new CaffeineCache(20_000), SMALL);
+            new HeapStableStore(), new HeapSpillStore(), PageCache.onHeap(64 << 10), SMALL);
     for (int entry = 1; entry <= 2; entry++) {
       store.put(RECORDS, Tables.recordKey(entry), at(entry), new byte[] {1});
       store.count(RECORDS, 1, 10, entry, 0);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
-import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.HeapSpillStore;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.replica.level.DirectoryMark;
 import java.util.function.Supplier;
 
@@ -27,7 +27,7 @@ public record HeapStores(
         localStore,
         rollbackFiles,
         DirectoryMark.NONE,
-        () -> new CaffeineCache(CACHE_BYTES),
+        () -> PageCache.onHeap(CACHE_BYTES),
         UserRequests.NONE);
   }
 

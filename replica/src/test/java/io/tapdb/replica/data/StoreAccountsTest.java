@@ -29,11 +29,6 @@ class StoreAccountsTest {
         .orElseThrow();
   }
 
-  private long cacheLimit() {
-    node.threads().advance(100);
-    return node.engine().maintenance().cacheStatistics().get("maxBytes");
-  }
-
   @Test
   void theAccountsFollowTheStore() {
     node.ok("{create: 'm', storage: 'memory'}");
@@ -46,19 +41,8 @@ class StoreAccountsTest {
     assertThat(node.find("{find: 'c'}")).hasSize(20);
     assertThat(used("collectionsInMemory")).isPositive();
     assertThat(used("recordCache")).isPositive();
+    assertThat(used("cacheDirectory")).isPositive().isLessThan(used("recordCache") / 8);
     assertThat(used("blockCache")).isZero();
-  }
-
-  @Test
-  void theRecordCacheYieldsToClientsAndGrowsAgain() {
-    long full = cacheLimit();
-    try (Reservation client = node.node().memory().operations().open()) {
-      client.growAnyway(HEAP / 8 * 5 - full / 2);
-      assertThat(cacheLimit()).isBetween(full / 4, full / 2);
-      client.growAnyway(HEAP);
-      assertThat(cacheLimit()).isEqualTo(HEAP / 64);
-    }
-    assertThat(cacheLimit()).isEqualTo(full);
   }
 
   @Test

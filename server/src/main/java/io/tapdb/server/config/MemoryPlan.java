@@ -10,29 +10,17 @@ import java.util.regex.Pattern;
  * because the JVM needs its part before it starts.
  *
  * @param wanted the value as the launcher found it; null if it found none
- * @param totalMegabytes memory of the whole process, or 0
- * @param cacheMegabytes the part for cached files or the memory engine's data, or 0
+ * @param totalMegabytes memory of the whole process, or 0 if none was wanted
+ * @param cacheMegabytes the part for the cache or the memory engine's data, or 0
  */
 public record MemoryPlan(String wanted, long totalMegabytes, long cacheMegabytes) {
   private static final Pattern VALUE = Pattern.compile("[1-9][0-9]{0,7}|([1-9][0-9]?|100)%");
-
-  /** The indexes and filters of the files need room too, so a part up to this is not divided. */
-  private static final long UNDIVIDED_MEGABYTES = 256;
 
   public static MemoryPlan ofProcess() {
     return new MemoryPlan(
         System.getProperty("tapdb.memory.wanted"),
         Long.getLong("tapdb.memory.totalMB", 0),
         Long.getLong("tapdb.memory.cacheMB", 0));
-  }
-
-  /**
-   * The share of that part for the block cache. The rest is left to the system's page cache, which
-   * holds blocks compressed, and serves the oplog and compactions too. The records that are read
-   * most are on the heap anyway.
-   */
-  public long blockCacheMegabytes() {
-    return Math.max(Math.min(cacheMegabytes, UNDIVIDED_MEGABYTES), cacheMegabytes / 3);
   }
 
   /**

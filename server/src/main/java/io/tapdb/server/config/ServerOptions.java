@@ -14,8 +14,8 @@ import java.util.Map;
  * @param bindAddress local addresses and names to listen on, separated by commas
  * @param oplogMegabytes size of the oplog, or 0 for the default
  * @param oplogMinRetentionHours minimum time to keep oplog entries, 0 for none
- * @param cacheMegabytes off-heap memory for the block cache, or for all data of the memory engine;
- *     0 for the default
+ * @param cacheMegabytes off-heap memory for the cache, or for all data of the memory engine; 0 for
+ *     the default
  * @param storageEngine {@code rocksdb} or {@code memory}
  * @param logFile file to append log lines to, or null for standard output
  * @param parameters initial values of server parameters, as text

@@ -140,6 +140,7 @@ final class MetricDefinitions {
             "accounts.search",
             "accounts.versions",
             "accounts.recordCache",
+            "accounts.cacheDirectory",
             "accounts.collectionsInMemory",
             "accounts.blockCache")) {
       String path = "memory." + part;

@@ -3,12 +3,12 @@ package io.tapdb.server.process;
 
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.searchindex.SearchFiles;
-import io.tapdb.engine.store.CaffeineCache;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.store.StoreSettings;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.store.io.ChronicleStableStore;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
@@ -35,6 +35,10 @@ public final class DirectoryStores implements StoreFiles {
   private final DataDirectory directory;
   private final ServerOptions options;
   private final Hosting hosting;
+  private final CacheSizes caches;
+
+  /** One for all engines that the node opens in turn, since its memory is never freed. */
+  private final RecordCache cache;
 
   public DirectoryStores(DataDirectory directory, ServerOptions options) {
     this(directory, options, Hosting.OWN_JVM);
@@ -44,6 +48,13 @@ public final class DirectoryStores implements StoreFiles {
     this.hosting = hosting;
     this.directory = directory;
     this.options = options;
+    long given = options.cacheMegabytes() << 20;
+    this.caches = CacheSizes.of(given > 0 ? given : CacheSizes.DEFAULT_BYTES);
+    long pages = options.isVolatile() ? 0 : caches.pageBytes();
+    this.cache =
+        hosting.isGuest()
+            ? PageCache.onHeap(Math.min(pages, hosting.heapBytes() / 8))
+            : PageCache.offHeap(pages, hosting.heapBytes() / 8);
   }
 
   @Override
@@ -66,8 +77,7 @@ public final class DirectoryStores implements StoreFiles {
   }
 
   private long blockCacheBytes() {
-    long given = options.cacheMegabytes() << 20;
-    return given > 0 ? given : MachineMemory.blockCacheBytes();
+    return caches.blockBytes();
   }
 
   private static int openFiles() {
@@ -106,7 +116,7 @@ public final class DirectoryStores implements StoreFiles {
 
   @Override
   public RecordCache cache() {
-    return new CaffeineCache(hosting.heapBytes() / 4);
+    return cache;
   }
 
   @Override

@@ -14,7 +14,6 @@ import java.lang.management.MemoryUsage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -23,10 +22,7 @@ import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
-/**
- * The heap of this JVM. Reports its collections to a backstop, and trims it if the collector is the
- * serial one. Belongs to one thread.
- */
+/** The heap of this JVM. Reports its collections to a backstop. Belongs to one thread. */
 final class JvmHeap implements Heap {
   private static final String FULL = "end of major GC";
 
@@ -34,13 +30,6 @@ final class JvmHeap implements Heap {
   private static final List<String> COLLECTIONS =
       List.of(FULL, "end of minor GC", "end of GC cycle");
 
-  private static final String SERIAL_OLD = "Tenured Gen";
-  private static final String SERIAL_FULL = "MarkSweepCompact";
-  private static final String FREE_RATIO = "MaxHeapFreeRatio";
-  private static final long TRIM_CHECK_MILLIS = 1000;
-
-  private final HeapTrim trim = new HeapTrim(isOff("ShrinkHeapInSteps"));
-  private final long startNanos = System.nanoTime();
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class);
   private final List<MemoryPoolMXBean> pools =
@@ -51,9 +40,6 @@ final class JvmHeap implements Heap {
 
   /** The count of each collector after the last {@link #collect}, which outdates earlier ones. */
   private final Map<String, Long> outdated = new HashMap<>();
-
-  /** The value of {@link #FREE_RATIO} while the heap keeps its size; otherwise null. */
-  private String usualFreeRatio;
 
   /** Runs a backstop on the calling thread, until that is interrupted. */
   void watch(Function<Heap, Backstop> backstopOf) {
@@ -68,69 +54,24 @@ final class JvmHeap implements Heap {
     }
     try {
       while (true) {
-        long wait = backstop.wantsSamples() ? Backstop.SAMPLE_MILLIS : TRIM_CHECK_MILLIS;
-        Notification next = notifications.poll(wait, TimeUnit.MILLISECONDS);
+        Notification next =
+            backstop.wantsSamples()
+                ? notifications.poll(Backstop.SAMPLE_MILLIS, TimeUnit.MILLISECONDS)
+                : notifications.take();
         if (next != null && next.getUserData() instanceof CompositeData data) {
           report(GarbageCollectionNotificationInfo.from(data), backstop);
         }
         backstop.sample();
-        serialOld().ifPresent(old -> trim(old, backstop));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void trim(HeapTrim.Old old, Backstop backstop) {
-    boolean due = trim.isDue(old, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-    keepSize(trim.isBusy());
-    if (due) {
-      backstop.collected(collect(), true);
-    }
-  }
-
-  /** Forbids full collections to shrink the heap, or allows it again as the JVM's flags say. */
-  void keepSize(boolean keep) {
-    if (keep && usualFreeRatio == null) {
-      usualFreeRatio = vm().getVMOption(FREE_RATIO).getValue();
-      vm().setVMOption(FREE_RATIO, "100");
-    } else if (!keep && usualFreeRatio != null) {
-      vm().setVMOption(FREE_RATIO, usualFreeRatio);
-      usualFreeRatio = null;
-    }
-  }
-
-  private static HotSpotDiagnosticMXBean vm() {
-    return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-  }
-
   /** Without {@link #collect}, the backstop would take garbage for live data. */
   private static boolean mayCollect() {
-    return isOff("DisableExplicitGC");
-  }
-
-  private static boolean isOff(String flag) {
-    HotSpotDiagnosticMXBean vm = vm();
-    return vm != null && !Boolean.parseBoolean(vm.getVMOption(flag).getValue());
-  }
-
-  /** Empty with another collector. */
-  Optional<HeapTrim.Old> serialOld() {
-    long paused =
-        collectors.stream()
-            .filter(each -> each.getName().equals(SERIAL_FULL))
-            .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-            .sum();
-    return pools.stream()
-        .filter(pool -> pool.getName().equals(SERIAL_OLD))
-        .findAny()
-        .map(
-            pool -> {
-              MemoryUsage now = pool.getUsage();
-              long live = pool.getCollectionUsage().getUsed();
-              return new HeapTrim.Old(
-                  now.getInit(), live, now.getUsed(), now.getCommitted(), paused);
-            });
+    HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return vm != null && !Boolean.parseBoolean(vm.getVMOption("DisableExplicitGC").getValue());
   }
 
   private void report(GarbageCollectionNotificationInfo done, Backstop backstop) {

@@ -6,8 +6,6 @@ import java.lang.management.ManagementFactory;
 /** The memory of the machine, and a node's default share of it. */
 public final class MachineMemory {
   /** Sized so that a machine runs three members of a set with room to spare. */
-  private static final int SHARE_OF_BLOCK_CACHE = 24;
-
   private static final int SHARE_OF_MEMORY_ENGINE = 8;
 
   private static final long MIN = 64L << 20;
@@ -24,10 +22,5 @@ public final class MachineMemory {
   /** Default off-heap memory of the memory engine. */
   static long memoryEngineBytes() {
     return Math.max(MIN, totalBytes() / SHARE_OF_MEMORY_ENGINE);
-  }
-
-  /** Default size of the block cache. */
-  static long blockCacheBytes() {
-    return Math.max(MIN, totalBytes() / SHARE_OF_BLOCK_CACHE);
   }
 }

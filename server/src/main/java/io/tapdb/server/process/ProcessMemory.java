@@ -5,6 +5,7 @@ import com.sun.management.ThreadMXBean;
 import io.netty.util.internal.PlatformDependent;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.server.config.MemoryPlan;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -50,9 +51,12 @@ final class ProcessMemory {
         .build();
   }
 
-  /** Netty allocates its buffers past the JDK, which counts all others. */
+  /**
+   * Netty allocates its buffers past the JDK, which counts all others. The cache has an account.
+   */
   private static long directBytes() {
     return Math.max(0, PlatformDependent.usedDirectMemory())
+        - PageCache.directBytes()
         + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
             .filter(pool -> pool.getName().equals("direct"))
             .mapToLong(BufferPoolMXBean::getMemoryUsed)

@@ -19,13 +19,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How the launcher finds and divides {@code --memoryMB}, and how the node checks that. */
 class MemoryPlanTest {
   private static final String FLAGS =
-      "memory=8000; flags=(); with_wanted_memory \"$@\" || echo refused; echo \"${flags[*]:-}\"";
+      "measure_memory() { memory=8000; }; flags=(); if with_memory \"$@\"; then echo \"${flags[*]}\";"
+          + " else echo refused; fi";
 
   @TempDir Path directory;
 
   private static String run(String script, String... arguments) throws Exception {
-    String file = System.getProperty("tapdb.root") + "/dist/src/main/jvm/memory.sh";
-    String prelude = "set -euo pipefail; unset TAPDB_JAVA_OPTS; processors=8; source \"$0\"; ";
+    String file = System.getProperty("tapdb.root") + "/dist/src/main/jvm";
+    String prelude =
+        "set -euo pipefail; unset TAPDB_JAVA_OPTS; source \"$0/flags.sh\"; source \"$0/memory.sh\"; ";
     List<String> command = new ArrayList<>(List.of("bash", "-c", prelude + script, file));
     command.addAll(List.of(arguments));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -47,57 +49,44 @@ class MemoryPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "-XX:+UseSerialGC -Xmx512m, '', true",
-    "-XX:+UseSerialGC -Xmx1004m -Xmx448m, '', false",
-    "-XX:+UseSerialGC -Xmx448m, -Xmx2g, true",
-    "-XX:+UseSerialGC -Xmx512m, -Xmx256m, false",
-    "-XX:+UseSerialGC -Xmx512m, -XX:NewRatio=1, false",
-    "-Xmx2g, '', false"
-  })
-  void theSerialCollectorGetsASmallYoungGeneration(String own, String users, boolean small)
-      throws Exception {
-    String script = "flags=($1); TAPDB_JAVA_OPTS=$2; with_small_young_generation; echo ${flags[*]}";
-    assertThat(run(script, own, users)).isEqualTo(small ? own + " -XX:MaxNewSize=64m" : own);
+  @ValueSource(longs = {2048, 3072, 8192, 1_000_000})
+  void theCacheGetsMostOfALargeNode(long total) throws Exception {
+    assertThat(Long.valueOf(run("divide_memory " + total + "; echo $cache")))
+        .isGreaterThanOrEqualTo(total / 2);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "25, -XX:+UseSerialGC, '', true",
-    "25, -Xmx2g, -XX:+UseSerialGC, true",
-    "21, -XX:+UseSerialGC, '', false",
-    "25, -XX:+UseSerialGC, -XX:MinHeapFreeRatio=50, false",
-    "25, -XX:+UseSerialGC, -Xminf0.3, false",
-    "25, -Xmx2g, '', false"
+    "1024, '', ''",
+    "2048, '', 64",
+    "16384, '', 288",
+    "1024, -Xmx2g, 256",
+    "2048, -Xmx256m, ''",
+    "2048, -XX:NewRatio=1, ''",
+    "2048, -XX:+UseG1GC, ''"
   })
-  void theHeapOfTheSerialCollectorShrinks(String java, String own, String users, boolean shrinks)
+  void theYoungGenerationIsAnEighthOfAHeapThatIsNotTight(int total, String users, String young)
       throws Exception {
-    String script =
-        "flags=($1); TAPDB_JAVA_OPTS=$2; java_version=$3; with_shrinking_heap; echo ${flags[*]}";
-    assertThat(run(script, own, users, java))
-        .isEqualTo(
-            shrinks
-                ? own + " -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps"
-                : own);
+    String flags = run("TAPDB_JAVA_OPTS=" + users + "; " + FLAGS, "--memoryMB=" + total);
+    assertThat(flags.replaceAll(".*-XX:MaxNewSize=(\\d+)m.*|.*", "$1")).isEqualTo(young);
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0", "108, 108", "359, 256", "939, 313"})
-  void theBlockCacheLeavesMostOfALargePartToThePageCache(long part, long blockCache) {
-    assertThat(new MemoryPlan("3072", 3072, part).blockCacheMegabytes()).isEqualTo(blockCache);
-  }
-
-  @Test
-  void theSerialCollectorGetsNoHugeHeap() throws Exception {
-    assertThat(run("processors=2; divide_memory 48000; echo $heap")).isEqualTo("4096");
+  @ValueSource(strings = {"storage:\n  engine: memory", "storageEngine = \"inMemory\""})
+  void theMemoryEngineGetsAHeapForItsKeys(String text) throws Exception {
+    Path file = Files.writeString(directory.resolve("tapdb.conf"), text);
+    assertThat(run(FLAGS, "--memoryMB=16384")).contains("-Xmx2304m");
+    assertThat(run(FLAGS, "--memoryMB=16384", "-f", file.toString()))
+        .isEqualTo(run(FLAGS, "--storageEngine", "memory", "--memoryMB=16384"))
+        .contains("-Xmx5685m");
   }
 
   @Test
   void theOptionHasTwoSpellingsAndMayBeAPercentage() throws Exception {
-    assertThat(run(FLAGS, "--port", "1")).isEmpty();
+    assertThat(run(FLAGS, "--port", "1")).contains("-Xmx512m").doesNotContain("wanted", "totalMB");
     assertThat(run(FLAGS, "--memoryMB", "1024", "--auth"))
         .isEqualTo(run(FLAGS, "--memoryMB=1024", "--port", "1"))
-        .contains("-Xmx448m", "-XX:MaxDirectMemorySize=424m", "cacheMB=108");
+        .contains("-Xmx448m", "maxDirectMemory=" + (424 << 20), "cacheMB=108");
     assertThat(run(FLAGS, "--memoryMB", "75%")).contains("wanted=75%", "totalMB=6000");
   }
 
@@ -110,7 +99,7 @@ class MemoryPlanTest {
   @Test
   void theOtherPartsMakeRoomForAHeapOfTheUsers() throws Exception {
     assertThat(run("TAPDB_JAVA_OPTS='-Xmx64m -Xmx2G -ea'; " + FLAGS, "--memoryMB=4096"))
-        .contains("-Xmx2048m", "-XX:MaxDirectMemorySize=1024m", "cacheMB=1088");
+        .contains("-Xmx2048m", "maxDirectMemory=" + (1024 << 20), "cacheMB=1184");
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.port.RollbackFiles;
@@ -85,7 +86,8 @@ final class HostDisks {
 
     @Override
     public RecordCache cache() {
-      return new HeapCache();
+      // so small that it evicts all the time
+      return PageCache.onHeap(64 << 10);
     }
 
     @Override

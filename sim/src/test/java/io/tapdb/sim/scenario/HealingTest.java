@@ -102,7 +102,7 @@ class HealingTest {
 
   @Test
   void aPrimaryAnswersOnlyWhenARetryGoesElsewhere() {
-    primary.node().data().engine().maintenance().limitRecordCache(0);
+    primary.node().data().engine().maintenance().clearRecordCache();
     primary.rot(Rot.READS);
     assertThat(firstError(primary).get("code").int32()).isEqualTo(13436);
     assertThat(primary.state().isReadable()).isFalse();
@@ -113,7 +113,7 @@ class HealingTest {
 
   @Test
   void damageIsHealedThatApplyingOrAFlushOrAStartMeets() {
-    second.node().data().engine().maintenance().limitRecordCache(0);
+    second.node().data().engine().maintenance().clearRecordCache();
     second.rot(Rot.READS);
     primary.ok("{update: 'c', updates: [{q: {}, u: {$set: {n: 1}}, multi: true}]}");
     awaitHealed(second);

@@ -389,6 +389,11 @@ public final class ChronicleStableStore implements StableStore {
     }
 
     @Override
+    public byte[] getFromMemory(int table, byte[] key) {
+      return get(table, key);
+    }
+
+    @Override
     public EntryCursor scan(int table, KeyRange range, boolean reverse) {
       return shown.keys(table).walk(range, reverse, values::load);
     }

@@ -48,7 +48,6 @@ final class RocksSnapshot implements StableSnapshot {
   private final RocksDB db;
   private final Snapshot snapshot;
   private final ReadOptions options;
-  private final ReadOptions once;
   private final DeadRanges dead;
   private final long cacheBytes;
   private final LongKeys longKeys;
@@ -65,7 +64,6 @@ final class RocksSnapshot implements StableSnapshot {
     this.cacheBytes = cacheBytes;
     this.longKeys = longKeys;
     this.options = new ReadOptions().setSnapshot(snapshot);
-    this.once = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
   }
 
   @Override
@@ -98,17 +96,8 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public byte[] get(int table, byte[] key) {
-    return get(options, table, key);
-  }
-
-  @Override
-  public byte[] getOnce(int table, byte[] key) {
-    return get(once, table, key);
-  }
-
-  private byte[] get(ReadOptions how, int table, byte[] key) {
     try {
-      return db.get(how, RocksKeys.key(table, key));
+      return db.get(options, RocksKeys.key(table, key));
     } catch (RocksDBException failure) {
       throw new StoreDamagedException(failure);
     }
@@ -199,7 +188,6 @@ final class RocksSnapshot implements StableSnapshot {
   public void close() {
     if (holders.decrementAndGet() == 0) {
       options.close();
-      once.close();
       db.releaseSnapshot(snapshot);
       snapshot.close();
     }

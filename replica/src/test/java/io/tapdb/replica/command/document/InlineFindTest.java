@@ -20,8 +20,9 @@ class InlineFindTest {
     node.ok("{create: 's', timeseries: {timeField: 't', metaField: 'm'}}");
     node.fill("s", 1, 50, "t: {$date: #}, m: 1");
     node.restart();
-    // reads the stored settings of queries, and caches the records
+    // reads the stored settings of queries, and caches the records and the index
     node.ok("{find: 'c', filter: {b: 0}}");
+    node.ok("{count: 'c', query: {a: {$gte: 0}}}");
   }
 
   @AfterEach

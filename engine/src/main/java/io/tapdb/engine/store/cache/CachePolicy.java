@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.cache;
+
+import io.tapdb.engine.store.CollectionTotals;
+import io.tapdb.engine.store.Tables;
+
+/**
+ * What a reader does where no page is cached, and how large pages are. Reading a page costs a few
+ * times as much as reading one entry, and evicts another page once the cache is full.
+ *
+ * <pre>
+ * access        | room is left | full; a page is idle | full of pages in use
+ * --------------+--------------+----------------------+---------------------------
+ * SEEK          | KEEP         | KEEP                 | KEEP 1 time in 32, or PASS
+ * SCAN          | KEEP         | KEEP                 | PASS
+ * OVERSIZE_SCAN | KEEP_AS_IDLE | PASS                 | PASS
+ * </pre>
+ *
+ * A page is idle if nobody has read it during as many misses as the cache has frames. So the cache
+ * keeps a stable part of data that exceed it, a key in demand gets in soon, and a new working set
+ * displaces an old one. The misses of an oversize scan do not count, so it displaces nothing.
+ */
+final class CachePolicy {
+  /** Time passes in epochs of misses; a page is idle after so many. */
+  static final int IDLE_EPOCHS = 32;
+
+  private static final int SAMPLE = 32;
+
+  /** As large as a block of the store's files. */
+  private static final int RECORD_PAGE_BYTES = 4 * Frames.BYTES;
+
+  private static final int RECORD_OVERHEAD_BYTES = Page.SLOT_BYTES + Long.BYTES;
+
+  /** A scan has to meet so many gaps before it judges whether the pages between them help. */
+  private static final int GAPS_TO_JUDGE = 8;
+
+  enum Access {
+    /** A single key, or the place where a scan begins. */
+    SEEK,
+    /** A scan goes on for another page's worth. */
+    SCAN,
+    /** The same in a collection that is larger than the cache. */
+    OVERSIZE_SCAN
+  }
+
+  enum Room {
+    FREE,
+    IDLE,
+    IN_USE
+  }
+
+  enum Action {
+    /** Read a page, and cache it. */
+    KEEP,
+    /** The same, as the first to be evicted unless it is read again. */
+    KEEP_AS_IDLE,
+    /** Read only what is asked for, and cache nothing. */
+    PASS
+  }
+
+  private CachePolicy() {}
+
+  /** The table above, for the miss with that number. */
+  static Action onMiss(Access access, Room room, long miss) {
+    return switch (access) {
+      case SEEK -> room != Room.IN_USE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
+      case SCAN -> room != Room.IN_USE ? Action.KEEP : Action.PASS;
+      case OVERSIZE_SCAN -> room == Room.FREE ? Action.KEEP_AS_IDLE : Action.PASS;
+    };
+  }
+
+  /** Whether to leave a collection to the store, since its usual record fits into no page. */
+  static boolean hasHugeRecords(CollectionTotals totals) {
+    return totals.bytes() > totals.records() * (Page.MAX_VALUE_BYTES / 2);
+  }
+
+  /** Whether a scan is faster if it reads on in the store than if it seeks there for each gap. */
+  static boolean ignoresPages(int pages, int gaps) {
+    return gaps >= GAPS_TO_JUDGE && 2 * gaps > pages;
+  }
+
+  /** The size up to which a page is filled; that of an index leaves room for new keys. */
+  static int fillBytes(int table) {
+    return Tables.kind(table) == Tables.RECORDS ? RECORD_PAGE_BYTES : Frames.BYTES / 8 * 7;
+  }
+
+  /** The size beyond which a page is split. */
+  static int maxBytes(int table) {
+    return Tables.kind(table) == Tables.RECORDS ? 2 * RECORD_PAGE_BYTES : Frames.BYTES;
+  }
+
+  /**
+   * How many records a page has. Pages begin at multiples of this number, so that no slivers are
+   * left between them. It is rounded down to four bits, so that it seldom changes.
+   */
+  static int recordsInPage(CollectionTotals totals) {
+    long size = totals.bytes() / Math.max(1, totals.records()) + RECORD_OVERHEAD_BYTES;
+    int records = Math.clamp(RECORD_PAGE_BYTES / size, 1, Frames.BYTES / RECORD_OVERHEAD_BYTES);
+    return records & -Math.max(1, Integer.highestOneBit(records) / 8);
+  }
+}

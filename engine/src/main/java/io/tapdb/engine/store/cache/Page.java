@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.cache;
+
+import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.KeyRange;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+
+/**
+ * All entries that a range of a table has in one state of the stable store. Its frames hold
+ *
+ * <pre>
+ * | a slot for each entry | keys | values ... | ... values |
+ * |&lt;---------- in the first frame -&gt;|
+ * </pre>
+ *
+ * A slot has the end of its key in 12 bits, and the end of its value in 20.
+ *
+ * <p>A page never changes, but its frames may go to another one at any time. Readers take no lock:
+ * they read, and then ask whether the page {@link #isIntact is intact}.
+ */
+final class Page {
+  static final int SLOT_BYTES = Integer.BYTES;
+  static final int VALUE_BITS = 20;
+  static final int MAX_VALUE_BYTES = (1 << VALUE_BITS) - 1;
+
+  /** What {@link #get} answers if the page has been evicted. */
+  static final byte[] GONE = new byte[0];
+
+  /** This object, the headers of its arrays, and its places in the directory and in a list. */
+  private static final int OVERHEAD_BYTES = 176;
+
+  final int table;
+
+  /** The first key of the range; never null. */
+  final byte[] low;
+
+  /** The first key after the range; null at the end of the table. */
+  final byte[] high;
+
+  final long timestamp;
+  final int[] frames;
+  final int count;
+  final int keyBytes;
+  final int valueBytes;
+  private final long firstHead;
+
+  /** The epoch of {@link Pages} in which it was last read; a lost update does no harm. */
+  int lastUse;
+
+  /** Its place in the list of {@link Pages}. */
+  int position;
+
+  private volatile boolean evicted;
+
+  /** The page for the first entries of a run, which have yet to be written to its frames. */
+  Page(int table, KeyRange range, long timestamp, Run run, int count, int[] frames) {
+    this.table = table;
+    this.low = range.low();
+    this.high = range.high();
+    this.timestamp = timestamp;
+    this.frames = frames;
+    this.count = count;
+    this.keyBytes = run.keyBytes(count);
+    this.valueBytes = run.valueBytes(count);
+    this.firstHead = count == 0 ? 0 : Keys.head(run.key(0));
+  }
+
+  int heapBytes() {
+    return OVERHEAD_BYTES + low.length + (high == null ? 0 : high.length) + 4 * frames.length;
+  }
+
+  /** Where its values begin. */
+  int valuesAt() {
+    return count * SLOT_BYTES + keyBytes;
+  }
+
+  /** Must precede any other use of its frames. */
+  void evict() {
+    evicted = true;
+    VarHandle.storeStoreFence();
+  }
+
+  /** Whether all that this thread has read from its frames so far was this page's. */
+  boolean isIntact() {
+    VarHandle.acquireFence();
+    return !evicted;
+  }
+
+  /**
+   * A copy of the value of a key in its range, null, or {@link #GONE}.
+   *
+   * @throws WouldBlock if the value is longer than that
+   */
+  byte[] get(Frames memory, byte[] key, int maxLength) {
+    ByteBuffer slab = memory.slab(frames[0]);
+    int start = memory.offset(frames[0]);
+    int index = find(slab, start, key);
+    int from = index < 0 ? 0 : slot(slab, start, index - 1) & MAX_VALUE_BYTES;
+    int to = index < 0 ? 0 : slot(slab, start, index) & MAX_VALUE_BYTES;
+    if (!isIntact()) {
+      return GONE;
+    }
+    if (index < 0) {
+      return null;
+    }
+    if (to - from > maxLength) {
+      throw WouldBlock.INSTANCE;
+    }
+    byte[] value = new byte[to - from];
+    memory.read(frames, valuesAt() + from, value, value.length);
+    return isIntact() ? value : GONE;
+  }
+
+  private static int slot(ByteBuffer slab, int start, int index) {
+    return index < 0 ? 0 : slab.getInt(start + index * SLOT_BYTES);
+  }
+
+  /**
+   * The index of a key, or -1. Record ids are mostly consecutive, so the first guess finds them.
+   */
+  private int find(ByteBuffer slab, int start, byte[] key) {
+    long guess = Keys.head(key) - firstHead;
+    int first = 0;
+    int last = count - 1;
+    int index = guess >= 0 && guess < count ? (int) guess : last / 2;
+    for (; first <= last; index = (first + last) >>> 1) {
+      // a slot of another page must not lead out of the frame
+      int from = Math.min(slot(slab, start, index - 1) >>> VALUE_BITS, keyBytes);
+      int to = Math.clamp(slot(slab, start, index) >>> VALUE_BITS, from, keyBytes);
+      int order = Keys.compare(slab, start + count * SLOT_BYTES + from, to - from, key);
+      if (order == 0) {
+        return index;
+      } else if (order < 0) {
+        first = index + 1;
+      } else {
+        last = index - 1;
+      }
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.cache;
+
+import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.EntryCursor;
+import io.tapdb.engine.store.Footprint;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.RecordCache;
+import io.tapdb.engine.store.cache.CachePolicy.Access;
+import io.tapdb.engine.store.cache.CachePolicy.Action;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The record cache of a node. It takes its memory as it fills, and serves one store at a time. */
+public final class PageCache implements RecordCache {
+  final Pages pages;
+  private final LongAdder hits = new LongAdder();
+  private final LongAdder misses = new LongAdder();
+
+  private PageCache(Frames frames, long maxHeapBytes) {
+    this.pages = new Pages(frames, maxHeapBytes);
+  }
+
+  /**
+   * A cache of so many bytes in direct buffers.
+   *
+   * @param maxHeapBytes for the objects of its pages, which take 1 to 5 % of the pages' size
+   */
+  public static PageCache offHeap(long bytes, long maxHeapBytes) {
+    return new PageCache(new Frames(bytes, true), maxHeapBytes);
+  }
+
+  /** A small cache whose memory the collector frees as soon as the cache is unused. */
+  public static PageCache onHeap(long bytes) {
+    return new PageCache(new Frames(bytes, false), bytes / 4);
+  }
+
+  /** The part of this JVM's direct memory that caches have taken. */
+  public static long directBytes() {
+    return Frames.DIRECT_BYTES.sum();
+  }
+
+  @Override
+  public byte[] get(Source source, int table, byte[] key, long upTo) {
+    while (true) {
+      Directory directory = pages.of(table);
+      Page page = directory.at(key, false);
+      if (page == null || !shows(page, upTo)) {
+        misses.increment();
+        return page == null ? missed(source, table, key, directory) : source.read(table, key);
+      }
+      int maxLength = source.isMemoryOnly() ? WouldBlock.SHORT_BYTES : Integer.MAX_VALUE;
+      byte[] value = page.get(pages.frames, key, maxLength);
+      if (value != Page.GONE) {
+        hits.increment();
+        pages.touch(page);
+        return value;
+      }
+    }
+  }
+
+  static boolean shows(Page page, long upTo) {
+    return Long.compareUnsigned(page.timestamp, upTo) <= 0;
+  }
+
+  private byte[] missed(Source source, int table, byte[] key, Directory directory) {
+    // the store's filters tell at once that a new key is missing, so an insert need not wait
+    if (source.isMemoryOnly() && !(pages.hasRoom() && mayKeep(source, table))) {
+      return source.read(table, key);
+    } else if (source.isMemoryOnly() && source.read(table, key) == null) {
+      return null;
+    }
+    Action action = onMiss(source, table, Access.SEEK);
+    if (action != Action.PASS) {
+      Run run = new Run();
+      try (PageLoader loader = new PageLoader(pages, source, table, run, false)) {
+        if (loader.load(directory.gapAt(key, false), key, false, action) != null) {
+          int index = run.ceiling(key);
+          return index < run.count() && run.compare(index, key) == 0 ? run.value(index) : null;
+        }
+      }
+    }
+    return source.read(table, key);
+  }
+
+  private static boolean mayKeep(Source source, int table) {
+    return source.isNewest() && !CachePolicy.hasHugeRecords(source.totals(table));
+  }
+
+  /**
+   * Asks the policy about a gap.
+   *
+   * @throws WouldBlock if there is room for a page that this reader must not wait for
+   */
+  Action onMiss(Source source, int table, Access access) {
+    if (!mayKeep(source, table)) {
+      return Action.PASS;
+    } else if (source.isMemoryOnly() && pages.hasRoom()) {
+      throw WouldBlock.INSTANCE;
+    }
+    return source.isMemoryOnly() ? Action.PASS : pages.onMiss(access);
+  }
+
+  Access scanAccess(Source source, int table) {
+    boolean fits = source.totals(table).bytes() <= (long) pages.frames.capacity() * Frames.BYTES;
+    return fits ? Access.SCAN : Access.OVERSIZE_SCAN;
+  }
+
+  @Override
+  public EntryCursor scan(Source source, int table, KeyRange range, boolean reverse, long upTo) {
+    return new PagedScan(this, source, table, range, reverse, upTo);
+  }
+
+  @Override
+  public boolean holds(int table) {
+    synchronized (pages) {
+      return !pages.of(table).isEmpty();
+    }
+  }
+
+  @Override
+  public void refresh(int table, EntryCursor changes, long timestamp) {
+    new PageRefresh(pages, table, changes, timestamp).run();
+  }
+
+  @Override
+  public void drop(int table) {
+    pages.drop(table);
+  }
+
+  @Override
+  public void clear() {
+    pages.clear();
+  }
+
+  @Override
+  public Footprint footprint() {
+    long capacity = pages.frames.capacity();
+    return new Footprint(
+        (capacity - pages.frames.available()) * Frames.BYTES, capacity * Frames.BYTES);
+  }
+
+  @Override
+  public Footprint directoryFootprint() {
+    return pages.onHeap();
+  }
+
+  @Override
+  public Map<String, Long> statistics() {
+    Map<String, Long> facts = new TreeMap<>();
+    facts.put("bytes", footprint().bytes());
+    facts.put("entries", pages.count());
+    facts.put("evictions", pages.evictions());
+    facts.put("hits", hits.sum());
+    facts.put("maxBytes", footprint().maxBytes());
+    facts.put("misses", misses.sum());
+    return facts;
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store.cache;
+
+import io.tapdb.engine.store.Footprint;
+import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.cache.CachePolicy.Access;
+import io.tapdb.engine.store.cache.CachePolicy.Action;
+import io.tapdb.engine.store.cache.CachePolicy.Room;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The pages that are cached. Of a few that it picks at random, it evicts the one that has not been
+ * read for longest. Changes take this object's lock. A hit takes none, and writes to shared memory
+ * only once for each page and epoch.
+ */
+final class Pages {
+  private static final int CANDIDATES = 8;
+
+  final Frames frames;
+  private final long maxHeapBytes;
+  private final Map<Integer, Directory> tables = new ConcurrentHashMap<>();
+  private final List<Page> all = new ArrayList<>();
+
+  /** Seeded, so that a simulation can be repeated. */
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /** The place of the next candidate for eviction, modulo the number of pages. */
+  private int hand;
+
+  private long misses;
+  private long evictions;
+  private volatile int epoch;
+  private volatile long heapBytes;
+
+  Pages(Frames frames, long maxHeapBytes) {
+    this.frames = frames;
+    this.maxHeapBytes = maxHeapBytes;
+  }
+
+  Directory of(int table) {
+    return tables.getOrDefault(table, Directory.EMPTY);
+  }
+
+  void touch(Page page) {
+    int now = epoch;
+    if (page.lastUse != now) {
+      page.lastUse = now;
+    }
+  }
+
+  /** Whether a page of the usual size evicts nothing. */
+  boolean hasRoom() {
+    return frames.available() >= CANDIDATES && heapBytes < maxHeapBytes - maxHeapBytes / 16;
+  }
+
+  /** Notes a miss, and decides on it. */
+  synchronized Action onMiss(Access access) {
+    if (access != Access.OVERSIZE_SCAN) {
+      epoch = (int) (++misses / Math.max(1, frames.capacity() / CachePolicy.IDLE_EPOCHS));
+    }
+    return frames.capacity() == 0 ? Action.PASS : CachePolicy.onMiss(access, room(), misses);
+  }
+
+  /** Looks at one page, and leaves the hand on it if it is idle. */
+  private Room room() {
+    if (hasRoom() || all.isEmpty()) {
+      return Room.FREE;
+    }
+    if (epoch - all.get(hand % all.size()).lastUse >= CachePolicy.IDLE_EPOCHS) {
+      return Room.IDLE;
+    }
+    hand = random.nextInt(all.size());
+    return Room.IN_USE;
+  }
+
+  /** The last use of a page that is added now. */
+  int lastUse(Action action) {
+    return action == Action.KEEP ? epoch : epoch - CachePolicy.IDLE_EPOCHS;
+  }
+
+  /** Caches the first entries of a run as all that a range has, unless a page overlaps it. */
+  synchronized void add(
+      int table, KeyRange range, long timestamp, Run run, int entries, int lastUse) {
+    int needed = Math.max(1, Math.ceilDiv(run.pageBytes(entries), Frames.BYTES));
+    if (range.isEmpty() || needed > frames.capacity() / 2 || of(table).overlaps(range)) {
+      return;
+    }
+    while (!all.isEmpty() && (frames.available() < needed || heapBytes >= maxHeapBytes)) {
+      remove(victim());
+      evictions++;
+    }
+    int[] taken = frames.take(needed);
+    if (taken != null) {
+      Page page = new Page(table, range, timestamp, run, entries, taken);
+      run.write(page, frames);
+      page.lastUse = lastUse;
+      page.position = all.size();
+      all.add(page);
+      heapBytes = heapBytes + page.heapBytes();
+      tables.put(table, of(table).with(page));
+    }
+  }
+
+  private Page victim() {
+    Page oldest = null;
+    for (int i = 0; i < CANDIDATES; i++) {
+      Page page = all.get(hand % all.size());
+      hand = random.nextInt(all.size());
+      oldest = oldest == null || page.lastUse - oldest.lastUse < 0 ? page : oldest;
+    }
+    return oldest;
+  }
+
+  /** Does nothing if the page is gone already. */
+  synchronized void remove(Page page) {
+    if (page.isIntact()) {
+      Directory rest = of(page.table).without(page);
+      tables.compute(page.table, (table, before) -> rest.isEmpty() ? null : rest);
+      release(page);
+    }
+  }
+
+  synchronized void drop(int table) {
+    List<Page> dropped = new ArrayList<>();
+    of(table).addPagesTo(dropped);
+    tables.remove(table);
+    dropped.forEach(this::release);
+  }
+
+  synchronized void clear() {
+    List.copyOf(tables.keySet()).forEach(this::drop);
+  }
+
+  private void release(Page page) {
+    page.evict();
+    frames.giveBack(page.frames);
+    heapBytes = heapBytes - page.heapBytes();
+    Page last = all.removeLast();
+    if (last != page) {
+      last.position = page.position;
+      all.set(page.position, last);
+    }
+  }
+
+  synchronized long count() {
+    return all.size();
+  }
+
+  synchronized long evictions() {
+    return evictions;
+  }
+
+  Footprint onHeap() {
+    return new Footprint(heapBytes, maxHeapBytes);
+  }
+}
