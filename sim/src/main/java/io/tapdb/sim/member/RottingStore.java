@@ -178,7 +178,32 @@ public final class RottingStore implements StableStore {
     @Override
     public EntryCursor scan(int table, KeyRange range, boolean reverse) {
       read(table + (int) state.flushed().timestamp());
-      return state.scan(table, range, reverse);
+      EntryCursor entries = state.scan(table, range, reverse);
+      return new EntryCursor() {
+        @Override
+        public boolean next() {
+          boolean found = entries.next();
+          if (found) {
+            read(table + Arrays.hashCode(entries.key()));
+          }
+          return found;
+        }
+
+        @Override
+        public byte[] key() {
+          return entries.key();
+        }
+
+        @Override
+        public byte[] value() {
+          return entries.value();
+        }
+
+        @Override
+        public void seek(byte[] bound) {
+          entries.seek(bound);
+        }
+      };
     }
 
     @Override
