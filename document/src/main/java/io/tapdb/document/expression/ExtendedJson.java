@@ -83,7 +83,8 @@ final class ExtendedJson extends ScopedExpression {
 
   /** An array or a document with each of its values changed. */
   static Value mapped(Value parent, UnaryOperator<Value> change, Variables variables) {
-    DocWriter writer = new DocWriter();
+    // it grows in the same steps as the result of $map
+    DocWriter writer = new DocWriter(64);
     FieldCursor field = parent.doc().fields();
     while (field.next()) {
       variables.countStep();
