@@ -50,15 +50,20 @@ record Figures(Report report, double warmUp, int pairs, double seconds) {
     return (next.get() - first) * 1e9 / (System.nanoTime() - from);
   }
 
+  /** Asks until client and node have compiled what runs once in a query, after 15,000 of them. */
+  void warm(Search search) {
+    ask(search, warmUp);
+  }
+
+  private static void ask(Search search, double seconds) {
+    var unused = rate(search, 1, seconds, new AtomicInteger());
+  }
+
   /** Compares the queries a second in turns, with one client and with many. */
   void compareSpeed(String name, Map<String, Search> sides, double goal)
       throws IOException, InterruptedException {
-    // PostgreSQL compiles nothing, so only its driver and its buffers have to get warm
-    sides.forEach(
-        (side, search) -> {
-          var unused =
-              rate(search, 1, side.equals(OURS) ? warmUp : warmUp / 4, new AtomicInteger());
-        });
+    // enough to fill the caches with what these queries read
+    sides.values().forEach(search -> ask(search, warmUp / 10));
     for (int clients : new int[] {1, MANY_CLIENTS}) {
       String row = name + (clients == 1 ? ", 1 client" : ", " + clients + " clients");
       Alternation turns = new Alternation();

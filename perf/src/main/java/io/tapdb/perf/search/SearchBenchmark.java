@@ -69,8 +69,8 @@ public final class SearchBenchmark implements Callable<Integer> {
       description = "that the part million waits for its graphs (default: 60)")
   private double graphMinutes = 60;
 
-  @Option(names = "--warm-up", description = "seconds of queries that do not count (default: 8)")
-  private double warmUp = 8;
+  @Option(names = "--warm-up", description = "seconds of queries that do not count (default: 30)")
+  private double warmUp = 30;
 
   @Option(names = "--pairs", description = "pairs of intervals that are compared (default: 5)")
   private int pairs = 5;

@@ -63,6 +63,7 @@ final class TextRows {
   }
 
   void compare() throws IOException, InterruptedException {
+    figures.warm(ours(texts.keywords()));
     compare("texts: top ten for three words", texts.keywords());
     compare("texts: top ten for a sentence", texts.sentences());
   }

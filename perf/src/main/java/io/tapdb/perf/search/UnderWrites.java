@@ -64,7 +64,7 @@ final class UnderWrites {
   void run(int writeSeconds) {
     Alternation searches = new Alternation();
     Alternation others = new Alternation();
-    measure(WRITES, (int) Math.ceil(2 * figures.warmUp()), new Alternation(), new Alternation());
+    measure(WRITES, (int) Math.ceil(figures.warmUp()), new Alternation(), new Alternation());
     int shortSeconds = (int) Math.ceil(4 * figures.seconds());
     for (int pair = 0; pair < figures.pairs(); pair++) {
       node.awaitRest(workload.name());

@@ -110,6 +110,7 @@ final class VectorRows {
     for (Map.Entry<String, Search> side : sides.entrySet()) {
       tune(side.getKey(), side.getValue(), truth);
     }
+    figures.warm(sides.get(OURS));
     figures.compareSpeed("vectors: top ten", sides, SPEED_GOAL);
     if (peer != null) {
       // without it, pgvector filters only the candidates that it has found
