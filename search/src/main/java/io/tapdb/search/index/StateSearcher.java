@@ -13,11 +13,12 @@ import org.apache.lucene.search.Weight;
 import org.apache.lucene.search.similarities.Similarity;
 
 /**
- * The searcher of one query. It scores a tiny segment document by document: Lucene's scoring in
- * bulk prepares windows of thousands of documents for each segment, and an overlay has many.
+ * The searcher of one query. It scores a segment with few matches document by document: Lucene's
+ * scoring in bulk prepares windows of thousands of documents for each segment, and an overlay has
+ * many.
  */
 final class StateSearcher extends IndexSearcher {
-  private static final int TINY_DOCUMENTS = 1024;
+  private static final int FEW_MATCHES = 1024;
 
   StateSearcher(IndexReader reader, Similarity similarity) {
     super(reader);
@@ -29,11 +30,10 @@ final class StateSearcher extends IndexSearcher {
   protected void searchLeaf(
       LeafReaderContext leaf, int from, int to, Weight weight, Collector collector)
       throws IOException {
-    boolean isTiny = leaf.reader().maxDoc() <= TINY_DOCUMENTS;
-    super.searchLeaf(leaf, from, to, isTiny ? new OneByOne(weight) : weight, collector);
+    super.searchLeaf(leaf, from, to, new OneByOne(weight), collector);
   }
 
-  /** Leaves the bulk scorer to Lucene's default, which iterates. */
+  /** Leaves the bulk scorer of few matches to Lucene's default, which iterates. */
   private static final class OneByOne extends FilterWeight {
     OneByOne(Weight weight) {
       super(weight);
@@ -42,8 +42,8 @@ final class StateSearcher extends IndexSearcher {
     @Override
     public ScorerSupplier scorerSupplier(LeafReaderContext leaf) throws IOException {
       ScorerSupplier own = in.scorerSupplier(leaf);
-      return own == null
-          ? null
+      return own == null || Math.min(own.cost(), leaf.reader().maxDoc()) > FEW_MATCHES
+          ? own
           : new ScorerSupplier() {
             @Override
             public Scorer get(long leadCost) throws IOException {
@@ -53,11 +53,6 @@ final class StateSearcher extends IndexSearcher {
             @Override
             public long cost() {
               return own.cost();
-            }
-
-            @Override
-            public void setTopLevelScoringClause() throws IOException {
-              own.setTopLevelScoringClause();
             }
           };
     }
