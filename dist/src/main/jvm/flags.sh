@@ -92,6 +92,9 @@ count_processors() {
   # nproc would answer with these variables, which are meant for other programs
   processors=$(unset OMP_NUM_THREADS OMP_THREAD_LIMIT && nproc 2>/dev/null || sysctl -n hw.ncpu 2>/dev/null || echo 4)
   each_group lower_processors
+  # the user may tell the JVM another number
+  [[ ${TAPDB_JAVA_OPTS:-} =~ .*-XX:ActiveProcessorCount=([1-9][0-9]*) ]] && processors=${BASH_REMATCH[1]}
+  return 0
 }
 
 # Sets flags for any process.

@@ -143,6 +143,13 @@ class LauncherFlagsTest {
   }
 
   @Test
+  void theLauncherCountsTheProcessorsThatTheJvmIsToldOf() throws Exception {
+    String script = LARGE_MACHINE + "count_processors; echo $processors";
+    assertThat(run(script, Map.of("TAPDB_JAVA_OPTS", "-XX:ActiveProcessorCount=16 -ea")))
+        .containsExactly("16");
+  }
+
+  @Test
   void aRuntimeWithoutCompilerIsNotAskedForItsModule() throws Exception {
     String compiler = "--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED";
     assertThat(flags("java_version=25; ")).contains(compiler);

@@ -77,7 +77,7 @@ public record SetShape(
     return new SetShape(members, duties, settings, oplogMegabytes, more, jvmFlags);
   }
 
-  /** Returns this shape with this heap and block cache for every node. */
+  /** Returns this shape with this heap and cache for every node. */
   public SetShape withMemory(int heapMegabytes, int cacheMegabytes) {
     return withHeap(heapMegabytes).withOption("--cacheSizeMB", String.valueOf(cacheMegabytes));
   }

@@ -20,7 +20,8 @@ import io.tapdb.document.update.DocumentLimits;
  * @param connectionRequests requests of one connection that are accepted before the first is
  *     answered
  * @param connectionBytes requests in progress of one stream, and the replies expected for them
- * @param workers threads for requests that may wait for the disk; more start if all run for long
+ * @param workers least number of threads for requests that may wait for the disk; more start if all
+ *     run for long
  * @param workerQueue requests that may wait for such a thread
  */
 public record Limits(

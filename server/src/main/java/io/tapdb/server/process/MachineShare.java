@@ -22,7 +22,6 @@ final class MachineShare {
   private static final int LOG_FEW_FILES = 22184;
   private static final int LOG_PARTS_LOST = 7310058;
   private static final int LOG_DIRECTORY_OPEN = 7310077;
-  private static final int NETWORK_THREADS = 2;
 
   /** With that many open files allowed, no warning is needed. */
   private static final int MANY_CONNECTIONS = 5000;
@@ -80,7 +79,8 @@ final class MachineShare {
     return Math.min(limits.connections(), max.get().intValue());
   }
 
-  static PortListener.Settings portSettings(int wanted, OplogSettings oplog, NodeLog log) {
+  static PortListener.Settings portSettings(
+      int loops, int wanted, OplogSettings oplog, NodeLog log) {
     OpenFiles files = OpenFiles.ofProcess();
     int connections = files.connections(wanted, oplog);
     if (connections < Math.min(wanted, MANY_CONNECTIONS)) {
@@ -94,7 +94,7 @@ final class MachineShare {
               .put("maxConnections", connections)
               .put("recommendedMinimum", RECOMMENDED_FILES));
     }
-    return PortListener.Settings.of(NETWORK_THREADS, connections, files.memberConnections());
+    return PortListener.Settings.of(loops, connections, files.memberConnections());
   }
 
   static long oplogBytes(ServerOptions options) {

@@ -90,10 +90,14 @@ public final class NodeProcess implements AutoCloseable {
     Limits limits = Limits.ofHeap(hosting.heapBytes());
     int connections = MachineShare.wantedConnections(options, limits);
     this.directory = MachineShare.directory(options, addresses, log);
+    // a guest leaves most processors to its host
+    int processors = hosting.isGuest() ? 1 : Runtime.getRuntime().availableProcessors();
+    ThreadCounts threads = ThreadCounts.of(processors, limits.workers(), hosting.heapBytes());
     this.workers =
-        new NodeWorkers(limits.workers(), limits.workerQueue(), hosting.heapBytes(), this::fault);
+        new NodeWorkers(threads.workers(), limits.workerQueue(), hosting.heapBytes(), this::fault);
     OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
-    this.port = new PortListener(MachineShare.portSettings(connections, oplog, log));
+    this.port =
+        new PortListener(MachineShare.portSettings(threads.loops(), connections, oplog, log));
     this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
     this.process =
         new RealProcess(

@@ -19,7 +19,7 @@ final class NodeWorkers implements Workers {
   private static final int MAX_GROWTH = 4;
 
   /** A thread holds the document that it has just read, and a few MiB, before it is charged. */
-  private static final long HEAP_BYTES_PER_THREAD = 32L << 20;
+  static final long HEAP_BYTES_PER_THREAD = 32L << 20;
 
   /** The pools of clients are this many times as large as those of the reserve. */
   private static final int CLIENT_THREADS_PER_RESERVED = 4;

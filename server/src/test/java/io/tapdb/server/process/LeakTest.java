@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class LeakTest {
   @ParameterizedTest
-  @ValueSource(strings = {"Serial", "G1"})
+  @ValueSource(strings = {"Parallel", "G1"})
   void anOperationThatFillsTheHeapEndsAndTheNodeServesAgain(String collector, @TempDir Path data)
       throws Exception {
     List<String> options =

@@ -72,6 +72,10 @@ final class RocksOptions implements AutoCloseable {
   /** Room for a few files that begin and end with keys of megabytes. */
   private static final long MIN_LONG_KEY_BYTES = 96L << 20;
 
+  /** One of them flushes, and the others compact. */
+  private static final int BACKGROUND_JOBS =
+      Math.clamp(Runtime.getRuntime().availableProcessors() / 4, 2, 6);
+
   private static final int NEVER = Integer.MAX_VALUE;
 
   private final Options options;
@@ -111,7 +115,7 @@ final class RocksOptions implements AutoCloseable {
             .setAtomicFlush(true)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
-            .setMaxBackgroundJobs(2)
+            .setMaxBackgroundJobs(BACKGROUND_JOBS)
             .setLevelCompactionDynamicLevelBytes(true)
             .setMaxOpenFiles(openFiles)
             .setTargetFileSizeBase(FILE_BYTES)
