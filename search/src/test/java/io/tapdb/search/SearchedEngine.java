@@ -19,10 +19,13 @@ import io.tapdb.engine.searchindex.SearchEvents;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.searchindex.SearchSettings;
 import io.tapdb.engine.searchindex.VersionStatus;
+import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.WriteTask;
+import io.tapdb.search.index.Directories;
 import io.tapdb.search.index.HeapDirectories;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** An engine with a collection, Lucene on the heap, small bounds, and an indexer run by hand. */
 final class SearchedEngine {
@@ -33,7 +36,7 @@ final class SearchedEngine {
   static final int OVERLAY_RECORDS = 8;
   static final long REFRESH_MILLIS = 1000;
 
-  final TestEngine test = new TestEngine();
+  final TestEngine test;
   final HeapDirectories directories = new HeapDirectories();
   final List<SearchEvents.Kind> events = new ArrayList<>();
   final SearchIndexChanges changes = new SearchIndexChanges(TestEngine.COLL);
@@ -41,12 +44,26 @@ final class SearchedEngine {
   private long millis;
   private int ids;
 
+  /** An engine that needs a flush now and then, with files on the heap. */
   SearchedEngine(IndexingRules rules) {
+    this.test = new TestEngine();
+    start(rules, directories, OVERLAY_RECORDS);
+  }
+
+  /** An engine with room for the versions and changes of some hundred writes, and these files. */
+  SearchedEngine(IndexingRules rules, Directories files) {
+    this.test =
+        new TestEngine(
+            new StoreSettings(1 << 24, 1 << 26, 1 << 27, 0, 0), (Executor) Runnable::run);
+    start(rules, files, 4 * OVERLAY_RECORDS);
+  }
+
+  private void start(IndexingRules rules, Directories files, int overlayRecords) {
     test.search =
         new SearchIndexes.Setup(
-            new LuceneFiles(directories, 64 << 20),
+            new LuceneFiles(files, 64 << 20),
             new SearchSettings(
-                OVERLAY_RECORDS, 1 << 20, 4 << 20, 1, REFRESH_MILLIS, 2000, 10, rules),
+                overlayRecords, 1 << 20, 4 << 20, 1, REFRESH_MILLIS, 2000, 10, rules),
             (kind, collection, index, detail) -> events.add(kind),
             counts);
     test.restart();
