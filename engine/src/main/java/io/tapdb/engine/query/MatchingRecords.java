@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.document.search.SearchScope;
 import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;

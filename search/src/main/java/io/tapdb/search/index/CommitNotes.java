@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
+import com.ibm.icu.util.VersionInfo;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.searchindex.IndexFiles;
 import java.io.IOException;
@@ -14,10 +15,16 @@ import org.apache.lucene.util.Version;
 /** Keeps the engine's note in a commit, with the version of what has made the index's terms. */
 final class CommitNotes {
   /**
-   * An index of another version is built again. The last number is raised whenever a schema makes
-   * other fields or terms of the same record.
+   * An index of another version of Lucene or ICU is built again. The last number is raised whenever
+   * a schema makes other fields or terms of the same record.
    */
-  static final String VERSION = Version.LATEST.major + "." + Version.LATEST.minor + "-1";
+  static final String VERSION =
+      Version.LATEST.major
+          + "."
+          + Version.LATEST.minor
+          + "-"
+          + VersionInfo.ICU_VERSION.getMajor()
+          + "-1";
 
   private static final String VERSION_KEY = "version";
   private static final String NOTE_KEY = "note";

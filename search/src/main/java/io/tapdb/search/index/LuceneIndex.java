@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
-import io.tapdb.engine.searchindex.SearchFiles;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
+import io.tapdb.engine.searchindex.SearchFiles;
 import io.tapdb.engine.searchindex.Searchable;
 import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.RecordField;

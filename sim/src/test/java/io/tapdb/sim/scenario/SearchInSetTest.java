@@ -189,6 +189,11 @@ class SearchInSetTest {
       String meta = ", {$facet: {m: [{$replaceWith: '$$SEARCH_META'}, {$limit: 1}]}}";
       assertThat(rows(node, "c", TEA + meta).toString()).contains("lowerBound", "" + DOCUMENTS);
 
+      String nearest =
+          "{$vectorSearch: {index: 'v', path: 'v', queryVector: [1], limit: 1, exact: true}}";
+      assertThat(aggregate(node, "orders", join + nearest + "]}}").get("code").int32())
+          .isEqualTo(51047);
+
       node.ok("{create: 'all', viewOn: 'c', pipeline: []}");
       node.ok("{create: 'some', viewOn: 'c', pipeline: [{$match: {_id: 1}}]}");
       assertThat(rows(node, "all", TEA)).hasSize(DOCUMENTS);
