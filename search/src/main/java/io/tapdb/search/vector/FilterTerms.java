@@ -47,7 +47,12 @@ final class FilterTerms implements FilterPaths {
     return path.text() + "\0filter";
   }
 
-  void add(Document into, Doc source) {
+  /**
+   * Adds the terms of a document.
+   *
+   * @param counter runs before each is made, and may throw
+   */
+  void add(Document into, Doc source, Runnable counter) {
     for (FieldPath path : paths.values()) {
       Set<BytesRef> terms = new LinkedHashSet<>();
       Filters.forEachValueAt(
@@ -56,6 +61,7 @@ final class FilterTerms implements FilterPaths {
           value -> {
             terms.add(EXISTS);
             if (!value.isArray()) {
+              counter.run();
               terms.add(term(value));
             }
           });

@@ -37,6 +37,23 @@ public final class VectorSchema implements IndexSchema {
   /** What is indexed of a record, or of each of its nested documents. */
   private record Level(List<FieldPath> vectors, FilterTerms filters) {}
 
+  /** Bounds the heap for one record, whose values take a hundred times their size as fields. */
+  private static final class Counter implements Runnable {
+    private static final int MAX_VALUES = 100_000;
+
+    private int values;
+
+    @Override
+    public void run() {
+      if (++values > MAX_VALUES) {
+        throw VectorFields.mistake(
+            "the document has more than "
+                + MAX_VALUES
+                + " nested documents and values for filters");
+      }
+    }
+  }
+
   public VectorSchema(VectorDefinition definition) {
     this.definition = definition;
     this.fields = new VectorFields(definition.vectors());
@@ -58,20 +75,23 @@ public final class VectorSchema implements IndexSchema {
 
   @Override
   public List<Document> documents(Doc record) {
+    Counter counter = new Counter();
     if (nestedRoot == null) {
-      return List.of(filled(new Document(), top, record));
+      return List.of(filled(new Document(), top, record, counter));
     }
     List<Document> block = new ArrayList<>();
     for (Value child : nestedRoot.children(record)) {
-      block.add(filled(NestedRoot.newChild(block.size()), nested, nestedRoot.alone(child)));
+      counter.run();
+      Document document = NestedRoot.newChild(block.size());
+      block.add(filled(document, nested, nestedRoot.alone(child), counter));
     }
-    block.add(filled(NestedRoot.newRoot(), top, record));
+    block.add(filled(NestedRoot.newRoot(), top, record, counter));
     return block;
   }
 
-  private Document filled(Document document, Level level, Doc source) {
+  private Document filled(Document document, Level level, Doc source, Counter counter) {
     level.vectors().forEach(path -> fields.add(document, path.text(), path.valueIn(source)));
-    level.filters().add(document, source);
+    level.filters().add(document, source, counter);
     return document;
   }
 

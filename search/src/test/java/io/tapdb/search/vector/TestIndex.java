@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.Filters;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
@@ -42,6 +43,7 @@ final class TestIndex implements SearchScope, AutoCloseable {
   private final IndexWriter writer;
   private final TreeMap<Long, Doc> records = new TreeMap<>();
   private int scans;
+  private int fetches;
 
   TestIndex(String definition) throws IOException {
     this(definition, 1L << 30);
@@ -96,6 +98,11 @@ final class TestIndex implements SearchScope, AutoCloseable {
     return scans;
   }
 
+  /** How many single documents searches have read. */
+  int fetches() {
+    return fetches;
+  }
+
   /** Searches the path v, unless the options name one. */
   List<Hit> search(Value vector, String options) throws IOException {
     return search(vector, Json.parse(options));
@@ -109,7 +116,7 @@ final class TestIndex implements SearchScope, AutoCloseable {
     try (DirectoryReader reader = DirectoryReader.open(writer);
         Hits hits = schema.search(query, new IndexSearcher(reader), this)) {
       while (hits.next()) {
-        Doc row = hits.row(record(hits.recordId()));
+        Doc row = hits.row(records.get(hits.recordId()));
         found.add(new Hit(hits.recordId(), Metadata.VECTOR_SEARCH_SCORE.of(row).float64()));
       }
     }
@@ -144,6 +151,7 @@ final class TestIndex implements SearchScope, AutoCloseable {
 
   @Override
   public Doc record(long recordId) {
+    fetches++;
     return records.get(recordId);
   }
 
@@ -156,6 +164,11 @@ final class TestIndex implements SearchScope, AutoCloseable {
             .mapToLong(id -> id)
             .toArray();
     return ids.length > most ? null : ids;
+  }
+
+  @Override
+  public boolean isIndexed(Filter filter) {
+    return Filters.dependencies(filter).overlaps("indexed");
   }
 
   @Override

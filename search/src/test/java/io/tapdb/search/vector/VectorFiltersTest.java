@@ -4,17 +4,20 @@ package io.tapdb.search.vector;
 import static io.tapdb.search.vector.TestIndex.floats;
 import static io.tapdb.search.vector.TestIndex.ids;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.QueryFixture;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.RandomQuery;
 import io.tapdb.search.vector.TestIndex.Hit;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,6 +107,32 @@ class VectorFiltersTest {
       String options = "{limit: 9, numCandidates: 9, filter: " + filter + "}";
       assertThat(ids(index.search(floats(0), options))).hasToString(expected);
       assertThat(index.scans()).isEqualTo(scans);
+    }
+  }
+
+  @Test
+  void aRecordWithTooManyValuesIsRefused() throws IOException {
+    Value many = Value.arrayOf(Collections.nCopies(100_001, Value.of(Doc.EMPTY)));
+    try (TestIndex index = new TestIndex(NESTED)) {
+      for (String path : List.of("parts", "shop")) {
+        assertThatThrownBy(() -> index.put(1, new DocWriter().put(path, many).build()))
+            .hasMessageContaining("more than 100000");
+      }
+    }
+  }
+
+  @Test
+  void aFilterThatAnOrdinaryIndexAnswersReadsNoDocuments() throws IOException {
+    try (TestIndex index = TestIndex.of(1, "similarity: 'euclidean'")) {
+      for (int id = 0; id < 500; id++) {
+        index.put(id, Json.parse("{v: [" + id + "], indexed: " + id + "}"));
+      }
+      String few = "{limit: 2, numCandidates: 2, filter: {indexed: {$gte: 490}}}";
+      assertThat(ids(index.search(floats(0), few))).containsExactly(490L, 491L);
+      assertThat(index.fetches()).isZero();
+      String many = "{limit: 2, numCandidates: 2, filter: {indexed: {$gte: 3}}}";
+      assertThat(ids(index.search(floats(0), many))).containsExactly(3L, 4L);
+      assertThat(index.fetches()).isEqualTo(5);
     }
   }
 
