@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -34,7 +35,12 @@ public record StoredData(OpTime upTo, List<StoredCollection> collections, List<S
    * @param bytes total size of the documents
    */
   public record StoredCollection(
-      String namespace, UUID uuid, long documents, long bytes, int indexes) {}
+      String namespace,
+      UUID uuid,
+      long documents,
+      long bytes,
+      int indexes,
+      List<String> searchIndexes) {}
 
   /** One view, with the name of the collection or view that it reads. */
   public record StoredView(String namespace, String viewOn) {}
@@ -80,7 +86,8 @@ public record StoredData(OpTime upTo, List<StoredCollection> collections, List<S
                 each.uuid(),
                 totals.records(),
                 totals.bytes(),
-                each.shownIndexes().size()));
+                each.shownIndexes().size(),
+                each.searchIndexes().stream().map(SearchIndexEntry::name).toList()));
       }
       List<StoredView> views =
           catalog.views().stream()

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import io.tapdb.document.Fields;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import java.util.List;
 
 /**
  * One search index of a collection in the catalog. Its files are each member's own.
@@ -29,6 +32,8 @@ public record SearchIndexEntry(
   /** The field of a logged {@code collMod} with the id of a search index to drop. */
   public static final String DROP = "dropSearchIndex";
 
+  private static final String LIST = "searchIndexes";
+
   /** Keeps the definition, but not the row or log entry that it is a part of. */
   public SearchIndexEntry {
     definition = definition.detached();
@@ -43,7 +48,7 @@ public record SearchIndexEntry(
   public Doc putIn(CollectionEntry collection) {
     return new DocWriter()
         .put("collMod", collection.namespace().collection())
-        .put(PUT, logged().build())
+        .put(PUT, logged())
         .build();
   }
 
@@ -55,14 +60,41 @@ public record SearchIndexEntry(
         .build();
   }
 
-  private DocWriter logged() {
+  /** Its form in the oplog, in which it also travels to other sets. */
+  public Doc logged() {
     return new DocWriter()
         .put("id", id)
         .put("name", name)
         .put("type", type)
         .put("definition", definition)
         .put("version", version)
-        .putDate("createdAt", createdMillis);
+        .putDate("createdAt", createdMillis)
+        .build();
+  }
+
+  /** Reads the logged form that another set has sent; its definition is not checked. */
+  public static SearchIndexEntry received(Fields logged) {
+    return new SearchIndexEntry(
+        logged.string("id"),
+        logged.string("name"),
+        logged.string("type"),
+        logged.doc("definition"),
+        logged.typed("version", BsonTypes.INT32).int32(),
+        logged.typed("createdAt", BsonTypes.DATE).int64(),
+        0,
+        0);
+  }
+
+  /** Reads the search indexes of a collection that another set has described. */
+  public static List<SearchIndexEntry> receivedIn(Fields collection) {
+    return collection.has(LIST) ? collection.each(LIST, SearchIndexEntry::received) : List.of();
+  }
+
+  /** Adds some to the description of a collection, unless there are none. */
+  public static DocWriter send(List<SearchIndexEntry> all, DocWriter collection) {
+    return all.isEmpty()
+        ? collection
+        : collection.putDocs(LIST, all.stream().map(SearchIndexEntry::logged).toList());
   }
 
   static SearchIndexEntry ofLogged(Doc logged, long since, int table) {
@@ -79,7 +111,7 @@ public record SearchIndexEntry(
 
   /** Its form in the catalog and in its own files. */
   public Doc encode() {
-    return logged().put("since", since).put("table", table).build();
+    return new DocWriter().copyAll(logged()).put("since", since).put("table", table).build();
   }
 
   public static SearchIndexEntry decode(Doc row) {

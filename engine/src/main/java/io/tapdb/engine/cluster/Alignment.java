@@ -16,6 +16,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.cluster.OriginCatalog.Defined;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
@@ -222,8 +223,13 @@ public final class Alignment {
       DefinitionSteps.requireFree(plan.catalog(), wanted.namespace(), null);
       CreateCollection.createCopy(plan, wanted.namespace(), wanted.options(), wanted.uuid());
       indexes.addToNew(plan);
-      return;
+    } else {
+      change(present, wanted, indexes);
     }
+    new CopiedSearchIndexes(plan, wanted.uuid()).align(wanted.searchIndexes());
+  }
+
+  private void change(CollectionEntry present, Defined wanted, WantedIndexes indexes) {
     Doc options = LinkOptions.keepingAuthors(present.options(), wanted.options());
     if (!present.options().sameBytes(options)) {
       DefinitionSteps.modify(plan, present, options, null);

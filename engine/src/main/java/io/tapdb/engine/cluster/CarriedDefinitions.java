@@ -8,6 +8,7 @@ import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
@@ -15,6 +16,7 @@ import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.RoleChange;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.cluster.OriginCommand.AddIndex;
 import io.tapdb.engine.cluster.OriginCommand.BeginBuild;
@@ -23,13 +25,16 @@ import io.tapdb.engine.cluster.OriginCommand.DefineView;
 import io.tapdb.engine.cluster.OriginCommand.Drop;
 import io.tapdb.engine.cluster.OriginCommand.DropDatabase;
 import io.tapdb.engine.cluster.OriginCommand.DropIndexes;
+import io.tapdb.engine.cluster.OriginCommand.DropSearchIndex;
 import io.tapdb.engine.cluster.OriginCommand.DropView;
 import io.tapdb.engine.cluster.OriginCommand.Empty;
 import io.tapdb.engine.cluster.OriginCommand.EndBuild;
 import io.tapdb.engine.cluster.OriginCommand.Modify;
 import io.tapdb.engine.cluster.OriginCommand.OfCollection;
+import io.tapdb.engine.cluster.OriginCommand.PutSearchIndex;
 import io.tapdb.engine.cluster.OriginCommand.Rename;
 import io.tapdb.engine.cluster.OriginCommand.SetRoles;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
@@ -59,6 +64,14 @@ public final class CarriedDefinitions {
   /** The operation without the word that its links have an author. */
   public static Doc unsigned(Doc operation) {
     return operation.without(LinkOptions.SIGNED);
+  }
+
+  /** Whether an operation, which has not been checked, defines a search index. */
+  public static boolean putsSearchIndex(Doc operation) {
+    Value command = operation.get("o");
+    return command.isDocument()
+        && SearchIndexEntry.isChangedBy(command.doc())
+        && command.doc().has(SearchIndexEntry.PUT);
   }
 
   /** Whether the changes of a collection's documents are applied here. */
@@ -222,6 +235,8 @@ public final class CarriedDefinitions {
         }
       }
       case EndBuild end -> {}
+      case PutSearchIndex put -> new CopiedSearchIndexes(plan, put.uuid()).put(put.index());
+      case DropSearchIndex drop -> new CopiedSearchIndexes(plan, drop.uuid()).drop(drop.id());
     }
   }
 

@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.link.LinkOptions;
@@ -40,6 +41,7 @@ public record OriginCatalog(
       Doc options,
       List<Doc> indexes,
       List<String> building,
+      List<SearchIndexEntry> searchIndexes,
       long documents) {
 
     private static Defined of(CollectionEntry collection, ReadView readView) {
@@ -50,16 +52,27 @@ public record OriginCatalog(
           collection.options(),
           indexes.stream().filter(index -> !index.building()).map(IndexEntry::spec).toList(),
           indexes.stream().filter(IndexEntry::building).map(IndexEntry::name).toList(),
+          collection.searchIndexes(),
           readView.snapshot().totals(collection.recordTable()).records());
     }
 
     private Defined unsigned() {
       return new Defined(
-          namespace, uuid, LinkOptions.unsigned(options), indexes, building, documents);
+          namespace,
+          uuid,
+          LinkOptions.unsigned(options),
+          indexes,
+          building,
+          searchIndexes,
+          documents);
+    }
+
+    private Defined withoutSearchIndexes() {
+      return new Defined(namespace, uuid, options, indexes, building, List.of(), documents);
     }
 
     private Doc encode() {
-      return named(namespace, LinkOptions.unsigned(options))
+      return SearchIndexEntry.send(searchIndexes, named(namespace, LinkOptions.unsigned(options)))
           .put(LinkOptions.SIGNED, LinkOptions.isSigned(options) ? Value.TRUE : Value.MISSING)
           .put("uuid", CollectionEntry.valueOf(uuid))
           .put("documents", documents)
@@ -76,6 +89,7 @@ public record OriginCatalog(
           LinkOptions.received(fields.doc("options"), fields.document()),
           OriginChecks.indexes(OriginChecks.fields(IdleOptions.putBack(fields.document())), stored),
           fields.strings("building"),
+          OriginChecks.searchIndexes(fields),
           fields.count("documents"));
     }
   }
@@ -103,6 +117,15 @@ public record OriginCatalog(
   public OriginCatalog unsigned() {
     return new OriginCatalog(
         databases, collections.stream().map(Defined::unsigned).toList(), views);
+  }
+
+  public boolean hasSearchIndexes() {
+    return collections.stream().anyMatch(each -> !each.searchIndexes().isEmpty());
+  }
+
+  public OriginCatalog withoutSearchIndexes() {
+    return new OriginCatalog(
+        databases, collections.stream().map(Defined::withoutSearchIndexes).toList(), views);
   }
 
   /** The form in which it travels. */

@@ -6,6 +6,8 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.DatabaseRole;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.StoredDefinitions;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -55,6 +57,15 @@ final class OriginChecks {
     specs.forEach(stored::checkIndex);
     requireDistinct(specs.stream().map(WantedIndexes::name), "indexes");
     return specs;
+  }
+
+  /** The search indexes of the collection that these fields describe. */
+  static List<SearchIndexEntry> searchIndexes(Fields collection) {
+    List<SearchIndexEntry> all = SearchIndexEntry.receivedIn(collection);
+    all.forEach(CopiedSearchIndexes::check);
+    requireDistinct(all.stream().map(SearchIndexEntry::id), "id");
+    requireDistinct(all.stream().map(SearchIndexEntry::name), "name");
+    return all;
   }
 
   /** The role of a database that these fields describe. */

@@ -9,6 +9,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.RoleChange;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.MemoryApplier;
@@ -52,6 +54,11 @@ sealed interface OriginCommand {
   record EndBuild(UUID uuid, List<Doc> specs) implements OfCollection {}
 
   record DropIndexes(UUID uuid, List<String> names) implements OfCollection {}
+
+  /** A new search index, or a new version of one. */
+  record PutSearchIndex(UUID uuid, SearchIndexEntry index) implements OfCollection {}
+
+  record DropSearchIndex(UUID uuid, String id) implements OfCollection {}
 
   /**
    * Reads an oplog entry of the kind {@code c}, or such an operation of a transaction.
@@ -120,8 +127,16 @@ sealed interface OriginCommand {
         uuid, OriginChecks.replicable(Namespace.parse(command.string("to")), "to"), replaced);
   }
 
-  private static Modify modify(UUID uuid, Fields entry, StoredDefinitions stored) {
+  private static OfCollection modify(UUID uuid, Fields entry, StoredDefinitions stored) {
     Fields command = entry.in("o");
+    if (command.has(SearchIndexEntry.PUT)) {
+      SearchIndexEntry put = SearchIndexEntry.received(command.in(SearchIndexEntry.PUT));
+      var unused = CopiedSearchIndexes.check(put);
+      return new PutSearchIndex(uuid, put);
+    }
+    if (command.has(SearchIndexEntry.DROP)) {
+      return new DropSearchIndex(uuid, command.string(SearchIndexEntry.DROP));
+    }
     Doc options = command.has("options") ? command.doc("options") : null;
     Doc index = command.has("index") ? command.doc("index") : null;
     if (options != null) {

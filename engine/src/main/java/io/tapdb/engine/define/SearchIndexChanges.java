@@ -55,7 +55,8 @@ public record SearchIndexChanges(Namespace namespace) {
     };
   }
 
-  private void checkRoom(CollectionEntry collection) {
+  static void checkRoom(CollectionEntry collection) {
+    Namespace namespace = collection.namespace();
     String kind =
         collection.isTimeSeries()
             ? "a time series collection"

@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -76,6 +77,7 @@ final class Rebuild {
       DocWriter command = new DocWriter().put("createIndexes", hidden.collection());
       plan.define(hidden.database(), uuid, command.copyAll(index.spec()).build());
     }
+    new CopiedSearchIndexes(plan, uuid).align(of.searchIndexes());
     return plan.catalog().find(uuid);
   }
 

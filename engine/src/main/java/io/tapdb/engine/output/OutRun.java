@@ -11,6 +11,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.update.DocumentRules;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.define.RenameCollection;
 import io.tapdb.engine.define.TimeSeriesOptions;
@@ -91,6 +92,7 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
           uuid,
           new DocWriter().put("createIndexes", collected.collection()).copyAll(index).build());
     }
+    new CopiedSearchIndexes(plan, uuid).align(wanted.searchIndexes());
     return new WriteTask.Planned<>(plan.build(), wanted);
   }
 

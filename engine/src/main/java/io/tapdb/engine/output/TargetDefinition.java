@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.link.LinkOptions;
 import java.util.List;
@@ -23,9 +24,10 @@ import java.util.List;
  * @param indexes the specifications of all indexes except the one on {@code _id}
  * @param isNew whether there is no such collection, so that the default indexes apply
  */
-record TargetDefinition(Doc options, List<Doc> indexes, boolean isNew) {
+record TargetDefinition(
+    Doc options, List<Doc> indexes, List<SearchIndexEntry> searchIndexes, boolean isNew) {
   static TargetDefinition ofNew(Doc options) {
-    return new TargetDefinition(options, List.of(), true);
+    return new TargetDefinition(options, List.of(), List.of(), true);
   }
 
   /**
@@ -59,6 +61,7 @@ record TargetDefinition(Doc options, List<Doc> indexes, boolean isNew) {
     return new TargetDefinition(
         present.options(),
         present.secondaryIndexes().stream().map(IndexEntry::spec).toList(),
+        present.searchIndexes(),
         false);
   }
 
@@ -81,12 +84,16 @@ record TargetDefinition(Doc options, List<Doc> indexes, boolean isNew) {
     for (int i = 0; same && i < indexes.size(); i++) {
       same = indexes.get(i).sameBytes(now.indexes.get(i));
     }
-    if (!same) {
+    if (!same || !versions().equals(now.versions())) {
       throw new TapdbException(
           ErrorCode.COMMAND_FAILED,
           "options or indexes of target collection "
               + target
               + " changed during processing; the collection was not replaced, run $out again");
     }
+  }
+
+  private List<String> versions() {
+    return searchIndexes.stream().map(each -> each.id() + "/" + each.version()).toList();
   }
 }

@@ -6,10 +6,13 @@ import io.tapdb.document.PassingError;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.TaskOutcome;
 import io.tapdb.engine.link.LinkId;
@@ -209,16 +212,37 @@ final class Clone implements CopyRounds.Owner {
       throw new TapdbException(
           ErrorCode.NAMESPACE_NOT_FOUND, "there is no collection " + request.origin().address());
     }
-    raiseLevel(first);
+    Runnable begin = () -> raiseLevel(FeatureLevel.LINKS, "clones", () -> begin(first));
+    if (request.mode() == CloneRequest.Mode.UPSERT) {
+      begin.run();
+    } else {
+      allowSearch(first.collection(), begin);
+    }
   }
 
-  private void raiseLevel(FeedMessage first) {
+  /** Goes on if the copy can have the search indexes of its origin. */
+  private void allowSearch(FeedCollection collection, Runnable then) {
+    List<SearchDefinition> definitions =
+        collection.searchIndexes().stream().map(CopiedSearchIndexes::check).toList();
+    if (definitions.isEmpty()) {
+      then.run();
+      return;
+    }
+    node.access()
+        .authors()
+        .check(
+            request.author(),
+            author -> CloneNeeds.ofSearchIndexes(request.target(), definitions, author));
+    raiseLevel(FeatureLevel.SEARCH_INDEXES, "clones of search indexes", then);
+  }
+
+  private void raiseLevel(int level, String feature, Runnable then) {
     node.levels()
         .require(
-            FeatureLevel.LINKS,
-            "clones",
+            level,
+            feature,
             operation,
-            () -> step(() -> begin(first)),
+            () -> step(then),
             why ->
                 step(
                     () -> {
@@ -315,7 +339,17 @@ final class Clone implements CopyRounds.Owner {
         Lineage.in(last).copiedTo(record.collection(), row.counts().lastRecordId(), whole);
     this.<Boolean>write(
         (engine, ended) -> feeds.lineages().store(lineage, ended),
-        (stored, at) -> buildIndexes(row, last.collection()));
+        (stored, at) -> allowSearch(last.collection(), () -> defineSearch(row, last.collection())));
+  }
+
+  private void defineSearch(LinkRow row, FeedCollection collection) {
+    List<SearchIndexEntry> indexes = collection.searchIndexes();
+    if (indexes.isEmpty()) {
+      buildIndexes(row, collection);
+    } else {
+      submit(
+          CloneTasks.defineSearch(record, indexes), (defined, at) -> buildIndexes(row, collection));
+    }
   }
 
   private void buildIndexes(LinkRow row, FeedCollection collection) {

@@ -3,6 +3,7 @@ package io.tapdb.replica.link.clone;
 
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.Resource;
@@ -51,6 +52,22 @@ public final class CloneNeeds {
     } else if (request.mode() == CloneRequest.Mode.UPSERT
         && !user.has(Action.DROP_COLLECTION, target)) {
       user.need(Action.UPDATE, target);
+    }
+  }
+
+  /**
+   * Checks that the user could define these search indexes on the target. Synonyms show only to one
+   * who can search it.
+   */
+  static void ofSearchIndexes(
+      Namespace target, List<SearchDefinition> definitions, UserPrivileges user) {
+    user.need(Action.CREATE_SEARCH_INDEXES, Resource.of(target));
+    if (user.has(Action.FIND, Resource.of(target))) {
+      definitions.stream()
+          .flatMap(each -> each.synonymSources().stream())
+          .forEach(
+              source ->
+                  user.need(Action.FIND, Resource.of(Namespace.of(target.database(), source))));
     }
   }
 

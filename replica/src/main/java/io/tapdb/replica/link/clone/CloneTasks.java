@@ -10,6 +10,8 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.CreateCollection;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.link.LinkRow;
@@ -19,6 +21,7 @@ import io.tapdb.engine.write.Author;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
+import java.util.List;
 import java.util.Optional;
 
 /** The writes that begin and end a clone. Each is one oplog entry, together with the row. */
@@ -94,6 +97,18 @@ final class CloneTasks {
           staged.uuid(),
           new DocWriter().put("collMod", hidden.collection()).put("options", options).build(),
           new DocWriter().put("options", staged.options()).build());
+      return new WriteTask.Planned<>(plan.build(), true);
+    };
+  }
+
+  /** Gives a staged collection these search indexes, which each member then builds. */
+  static WriteTask<Boolean> defineSearch(CloneRecord record, List<SearchIndexEntry> indexes) {
+    return readView -> {
+      if (readView.find(record.hidden()) == null) {
+        throw CopyRounds.targetDropped(record.request().target());
+      }
+      PlanBuilder plan = new PlanBuilder(readView);
+      new CopiedSearchIndexes(plan, record.collection()).align(indexes);
       return new WriteTask.Planned<>(plan.build(), true);
     };
   }

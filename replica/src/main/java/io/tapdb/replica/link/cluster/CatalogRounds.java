@@ -35,7 +35,8 @@ final class CatalogRounds {
   private final NodeContext node;
   private final OwnBuilds builds;
   private final DisplacedDocuments displaced;
-  private final ForeignAuthors authors;
+  private final ReplicaLevel authors;
+  private final ReplicaLevel search;
   private boolean wanted = true;
 
   /** Whether a request for it has been made since it became wanted. */
@@ -56,11 +57,27 @@ final class CatalogRounds {
     this.node = node;
     this.builds = builds;
     this.displaced = displaced;
-    this.authors = new ForeignAuthors(node.access(), node.levels(), node.clock(), this::startOver);
+    this.authors = ReplicaLevel.ofAuthors(node, this::startOver);
+    this.search = ReplicaLevel.ofSearchIndexes(node, this::startOver);
   }
 
-  ForeignAuthors authors() {
+  ReplicaLevel authors() {
     return authors;
+  }
+
+  ReplicaLevel search() {
+    return search;
+  }
+
+  /** Raises the levels for the definitions that come next, as far as the members have them. */
+  Next prepareLevels(boolean hasAuthors, boolean hasSearchIndexes) {
+    Next first = hasAuthors ? authors.prepare() : Next.PROCEED;
+    return hasSearchIndexes && first instanceof Next.Proceed ? search.prepare() : first;
+  }
+
+  private OriginCatalog storable(OriginCatalog all) {
+    OriginCatalog origin = authors.canBeStored() ? all : all.unsigned();
+    return search.canBeStored() ? origin : origin.withoutSearchIndexes();
   }
 
   /** An alignment that is in progress does not count. */
@@ -100,11 +117,11 @@ final class CatalogRounds {
     if (current == null) {
       return Next.PROCEED;
     }
-    Next first = current.origin().isSigned() ? authors.prepare() : Next.PROCEED;
+    Next first = prepareLevels(current.origin().isSigned(), current.origin().hasSearchIndexes());
     if (!(first instanceof Next.Proceed)) {
       return first;
     }
-    OriginCatalog origin = authors.canBeStored() ? current.origin() : current.origin().unsigned();
+    OriginCatalog origin = storable(current.origin());
     try (ReadView readView = node.engine().links().readView(row.id(), ReadAt.NEWEST)) {
       Set<UUID> saved = current.saving().saved();
       Alignment.Next next = LinkSteps.nextOfAlignment(readView, origin, saved);

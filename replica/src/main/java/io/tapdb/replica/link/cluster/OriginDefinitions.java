@@ -21,6 +21,7 @@ import io.tapdb.replica.link.run.Next;
 import io.tapdb.replica.node.NodeContext;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** What a replica adds to the tasks of its link: DDL, its own index builds, and saved documents. */
 final class OriginDefinitions implements FollowHooks {
@@ -59,6 +60,9 @@ final class OriginDefinitions implements FollowHooks {
 
   @Override
   public void define(PlanBuilder plan, ReadView view, Doc operation) {
+    if (CarriedDefinitions.putsSearchIndex(operation) && !catalogs.search().canBeStored()) {
+      return;
+    }
     CarriedDefinitions definition = read(operation);
     WantedIndexes missing = definition.awaited(view);
     if (missing != null) {
@@ -118,7 +122,10 @@ final class OriginDefinitions implements FollowHooks {
   Next beforeTask(LinkRow row, OriginBatch batch) {
     resumeBuilds();
     buildFailure = null;
-    Next first = hasAuthors(batch) ? catalogs.authors().prepare() : Next.PROCEED;
+    Next first =
+        catalogs.prepareLevels(
+            defines(batch, each -> each.has(LinkOptions.SIGNED)),
+            defines(batch, CarriedDefinitions::putsSearchIndex));
     if (!(first instanceof Next.Proceed)) {
       return first;
     }
@@ -132,10 +139,10 @@ final class OriginDefinitions implements FollowHooks {
     }
   }
 
-  private static boolean hasAuthors(OriginBatch batch) {
+  private static boolean defines(OriginBatch batch, Predicate<Doc> kind) {
     for (OriginEntry entry : batch.entries()) {
       for (OriginChange change : entry.changes()) {
-        if (change.op() == OriginChange.Op.DEFINE && change.body().has(LinkOptions.SIGNED)) {
+        if (change.op() == OriginChange.Op.DEFINE && kind.test(change.body())) {
           return true;
         }
       }

@@ -7,6 +7,7 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Retention;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.store.CollectionTotals;
 import java.util.List;
@@ -23,6 +24,7 @@ public record FeedCollection(
     Namespace namespace,
     Doc options,
     List<Doc> indexes,
+    List<SearchIndexEntry> searchIndexes,
     long documents,
     long bytes,
     long lastRecordId,
@@ -37,6 +39,7 @@ public record FeedCollection(
             .filter(index -> !index.building())
             .map(IndexEntry::spec)
             .toList(),
+        collection.searchIndexes(),
         totals.records(),
         totals.bytes(),
         totals.lastRecordId(),

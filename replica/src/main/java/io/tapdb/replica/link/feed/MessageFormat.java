@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import java.util.UUID;
 
 /** A {@link FeedMessage} as a reply. Fields that this version does not know are ignored. */
@@ -77,7 +78,8 @@ final class MessageFormat {
     into.put("uuid", CollectionEntry.valueOf(collection.uuid()));
     into.put("db", collection.namespace().database());
     into.put("name", collection.namespace().collection()).put("options", collection.options());
-    return into.putDocs("indexes", collection.indexes())
+    return SearchIndexEntry.send(collection.searchIndexes(), into)
+        .putDocs("indexes", collection.indexes())
         .put("documents", collection.documents())
         .put("bytes", collection.bytes())
         .put("lastRecordId", collection.lastRecordId())
@@ -166,6 +168,7 @@ final class MessageFormat {
         new Namespace(collection.string("db"), collection.string("name")),
         collection.doc("options").detached(),
         collection.each("indexes", index -> index.document().detached()),
+        SearchIndexEntry.receivedIn(collection),
         collection.count("documents"),
         collection.count("bytes"),
         collection.count("lastRecordId"),
