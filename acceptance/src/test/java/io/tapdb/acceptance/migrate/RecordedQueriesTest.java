@@ -86,12 +86,10 @@ class RecordedQueriesTest {
                 "[depot.items, $where, 1, [till]]",
                 "[shop.changed, $function, 1, [till]]",
                 "[shop.deleted, $where, 1, [till]]",
-                "[shop.found, Atlas Search, 1, []]",
                 "[shop.items, $accumulator, 1, [till]]",
                 "[shop.items, $listCatalog, 1, [till]]",
                 "[shop.items, $newer, 1, []]",
                 "[shop.items, $where, 2, [till]]",
-                "[shop.items, Atlas Search, 1, []]",
                 "[shop.items, a regular expression, 1, []]",
                 "[shop.items, mapReduce, 1, [till]]",
                 "[shop.long, $where, 1, [till]]");

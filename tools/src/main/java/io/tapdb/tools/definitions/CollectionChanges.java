@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.define.CreateIndexes;
 import io.tapdb.engine.define.TimeSeriesOptions;
@@ -51,6 +52,8 @@ final class CollectionChanges {
     } else {
       plan.change(present.shape());
     }
+    plan.searchIndexes(
+        wanted.searchIndexes(), present == null ? List.of() : present.searchIndexes());
     // a reader that the file lacks stays, since its place could not be brought back
     for (String name : wanted.readers()) {
       if (present == null || !present.readers().contains(name)) {
@@ -98,6 +101,38 @@ final class CollectionChanges {
             Change.left(
                 wanted.name() + ": the index " + name + " is not in the file; --drop drops it"));
       }
+    }
+  }
+
+  private void searchIndexes(List<SearchIndex> all, List<SearchIndex> present) {
+    all.forEach(index -> searchIndex(index, index.in(present).orElse(null)));
+    for (SearchIndex index : present.stream().filter(each -> each.in(all).isEmpty()).toList()) {
+      if (drops) {
+        add("drop " + index, index.drop(wanted));
+      } else {
+        changes.add(
+            Change.left(wanted.name() + ": " + index + " is not in the file; --drop drops it"));
+      }
+    }
+  }
+
+  private void searchIndex(SearchIndex index, SearchIndex present) {
+    try {
+      var unused = SearchSyntax.definition(index.type(), index.definition());
+    } catch (TapdbException wrong) {
+      impossible(index + " is wrong: " + wrong.getMessage());
+      return;
+    }
+    if (present == null) {
+      add("create " + index, index.create(wanted));
+    } else if (present.type().equals(index.type())) {
+      if (!present.fits(index, false)) {
+        add("update " + index, index.update(wanted));
+      }
+    } else if (drops) {
+      add("replace " + index, index.drop(wanted), index.create(wanted));
+    } else {
+      impossible(index + " must be replaced for its type; use --drop");
     }
   }
 

@@ -12,6 +12,7 @@ import io.tapdb.replica.link.feed.NamedReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What the file of a collection or view has.
@@ -19,17 +20,37 @@ import java.util.Set;
  * @param shape its indexes are as {@code createIndexes} takes them
  * @param readers the names of its named readers
  */
-record CollectionFile(Shape shape, List<String> readers) {
-  private static final Set<String> FIELDS = Set.of("ns", "options", "indexes", "readers");
+record CollectionFile(Shape shape, List<SearchIndex> searchIndexes, List<String> readers) {
+  private static final Set<String> FIELDS =
+      Set.of("ns", "options", "indexes", "searchIndexes", "readers");
 
   /** Asks for the indexes and readers of a collection. */
-  static CollectionFile of(Shape listed, Endpoint at) {
+  static CollectionFile of(Shape listed, Endpoint at, Consumer<String> say) {
     if (listed.isView()) {
-      return new CollectionFile(listed, List.of());
+      return new CollectionFile(listed, List.of(), List.of());
     }
     List<Doc> indexes = at.all(listed.name().database(), listed.command("listIndexes").build());
     indexes.replaceAll(index -> CreateIndexes.repeating(index.without("v"), listed.options()));
-    return new CollectionFile(listed.withIndexes(indexes), Readers.named(at, listed.name()));
+    return new CollectionFile(
+        listed.withIndexes(indexes),
+        searchIndexes(listed, at, say),
+        Readers.named(at, listed.name()));
+  }
+
+  /** Earlier versions have none, and roles that were made for those may not list them. */
+  private static List<SearchIndex> searchIndexes(Shape of, Endpoint at, Consumer<String> say) {
+    try {
+      return of.isSeries()
+          ? List.of()
+          : SearchIndex.listed(at.all(of.name().database(), SearchIndex.listing(of)));
+    } catch (TapdbException refused) {
+      if (refused.code() == ErrorCode.UNAUTHORIZED) {
+        say.accept(of.name() + ": search indexes are not looked at: " + refused.getMessage());
+      } else if (refused.code() != ErrorCode.SEARCH_NOT_ENABLED) {
+        throw refused;
+      }
+      return List.of();
+    }
   }
 
   /** Reads the content of a file. */
@@ -37,7 +58,7 @@ record CollectionFile(Shape shape, List<String> readers) {
     if (!file.get("ns").isString() || !FIELDS.containsAll(Docs.names(file))) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE,
-          "it must have \"ns\", and may have \"options\", \"indexes\" and \"readers\"");
+          "it must have \"ns\", and may have \"options\", \"indexes\", \"searchIndexes\" and \"readers\"");
     }
     Shape shape =
         new Shape(
@@ -45,7 +66,11 @@ record CollectionFile(Shape shape, List<String> readers) {
             Value.MISSING,
             Docs.part(file, "options"),
             List.copyOf(Docs.byName(file, "indexes", "name").values()));
-    return new CollectionFile(shape, readers(file, shape));
+    List<SearchIndex> search =
+        Docs.byName(file, "searchIndexes", "name").values().stream()
+            .map(SearchIndex::parse)
+            .toList();
+    return new CollectionFile(shape, search, readers(file, shape));
   }
 
   private static List<String> readers(Doc file, Shape of) {
@@ -62,12 +87,14 @@ record CollectionFile(Shape shape, List<String> readers) {
   }
 
   Doc toDoc() {
+    List<Doc> search = searchIndexes.stream().map(SearchIndex::toDoc).toList();
     List<Doc> named =
         readers.stream().map(name -> new DocWriter().put("name", name).build()).toList();
     return new DocWriter()
         .put("ns", name().toString())
         .put("options", shape.options())
         .put("indexes", shape.isView() ? Value.MISSING : Docs.array(shape.indexes()))
+        .put("searchIndexes", search.isEmpty() ? Value.MISSING : Docs.array(search))
         .put("readers", named.isEmpty() ? Value.MISSING : Docs.array(named))
         .build();
   }

@@ -46,7 +46,7 @@ public final class Definitions {
     Map<Path, CollectionFile> before = files.collections();
     for (Shape each : listed) {
       Path file = files.fileOf(each.name());
-      files.write(file, CollectionFile.of(each, set).toDoc());
+      files.write(file, CollectionFile.of(each, set, say).toDoc());
       before.remove(file);
       say.accept((each.isView() ? "View " : "Collection ") + each.name() + " to " + file);
     }
@@ -149,7 +149,7 @@ public final class Definitions {
     Map<Namespace, List<Change>> changes = new LinkedHashMap<>();
     for (CollectionFile wanted : wanted()) {
       Shape bare = present.get(wanted.name());
-      CollectionFile there = bare == null ? null : CollectionFile.of(bare, set);
+      CollectionFile there = bare == null ? null : CollectionFile.of(bare, set, say);
       List<Change> needed = CollectionChanges.of(wanted, there, drops);
       changes.put(wanted.name(), needed);
       if (there != null && !needed.isEmpty()) {

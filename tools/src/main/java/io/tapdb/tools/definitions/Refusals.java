@@ -32,6 +32,11 @@ public final class Refusals {
    * @param stage an empty node, which is empty again afterwards
    */
   public static List<Refusal> of(Rehearsal.Stage stage, Shape shape) {
+    return of(stage, shape, List.of());
+  }
+
+  /** The same for a collection with search indexes. */
+  public static List<Refusal> of(Rehearsal.Stage stage, Shape shape, List<SearchIndex> search) {
     String database = shape.name().database();
     String reason = reason(stage, database, shape.create());
     if (reason != null) {
@@ -43,6 +48,12 @@ public final class Refusals {
       reason = reason(stage, database, shape.createIndexes(List.of(index)));
       if (reason != null) {
         refusals.add(new Refusal(index.get("name").string(), reason));
+      }
+    }
+    for (SearchIndex index : search) {
+      reason = reason(stage, database, index.create(shape));
+      if (reason != null) {
+        refusals.add(new Refusal(index.name(), reason));
       }
     }
     stage.write(database, shape.command("drop").build());

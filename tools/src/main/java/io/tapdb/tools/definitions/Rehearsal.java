@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class Rehearsal {
   private static final Set<String> TRIED =
-      Set.of("create", "collMod", "createIndexes", "dropIndexes");
+      Set.of("create", "collMod", "createIndexes", "dropIndexes", "createSearchIndexes");
 
   /** An empty node that connects to no other. */
   public interface Stage extends Endpoint, Closeable {}

@@ -45,6 +45,7 @@ final class DirectoryReader implements AutoCloseable {
           "base",
           "local",
           "scratch",
+          "search",
           "rollback",
           "rollback.changes",
           "base.import",

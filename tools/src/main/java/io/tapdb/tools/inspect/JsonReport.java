@@ -75,6 +75,7 @@ final class JsonReport {
           .put("documents", each.documents())
           .put("bytes", each.bytes())
           .put("indexes", each.indexes())
+          .putTexts("searchIndexes", each.searchIndexes())
           .close();
     }
     out.close();

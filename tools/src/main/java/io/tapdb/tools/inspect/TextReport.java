@@ -227,6 +227,7 @@ final class TextReport {
       out.format(
           "%-46s%12d%12s%10d%n",
           name(each.namespace()), each.documents(), size(each.bytes()), each.indexes());
+      each.searchIndexes().forEach(index -> out.format("  search index %s%n", name(index)));
     }
     for (StoredData.StoredView each : stored.views()) {
       out.format("%-46s  view on %s%n", name(each.namespace()), name(each.viewOn()));

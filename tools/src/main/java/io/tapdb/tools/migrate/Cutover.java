@@ -78,6 +78,7 @@ final class Cutover {
     try {
       long begun;
       do {
+        completeSearchIndexes(mover, verification);
         awaitShortRound(verification);
         begun = Waits.millis();
       } while (!beginPause());
@@ -98,6 +99,14 @@ final class Cutover {
     } finally {
       lift();
       Runtime.getRuntime().removeShutdownHook(onSignal);
+    }
+  }
+
+  private void completeSearchIndexes(Mover mover, Verification verification) {
+    mover.completeSearchIndexes();
+    List<Difference> found = persist(() -> Difference.ofSearchIndexes(route));
+    if (!found.isEmpty()) {
+      requireEqual(verification, found);
     }
   }
 
@@ -234,6 +243,13 @@ final class Cutover {
         "Finished" + names + pause + ". Switch the applications to " + uri,
         doc("blocked", isBlocked, "pauseMillis", pauseMillis, "uri", uri));
     route.warnOfOwnOptions();
+    if (pauseMillis > 0) {
+      persist(() -> Difference.ofSearchIndexes(route))
+          .forEach(
+              late ->
+                  report.warn(
+                      late.namespace() + ": " + late.text() + "; it was changed during the pause"));
+    }
     // a block that is lifted by hand leaves the way back running, and expiry off
     boolean isReversed = persist(() -> ledger.has(Ledger.Mark.REVERSE));
     report.say(

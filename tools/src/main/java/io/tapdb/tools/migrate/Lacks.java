@@ -58,17 +58,12 @@ record Lacks(ToolNode stage) {
   private Optional<String> refusal(Doc request) {
     String name = request.firstName();
     try {
-      // these are known, and refused only when they run
-      boolean isOfSearch = name.matches("(create|update|drop)SearchIndex(es)?");
-      stage.run(
-          "test", isOfSearch ? request : doc("explain", request, "verbosity", "queryPlanner"));
+      stage.run("test", doc("explain", request, "verbosity", "queryPlanner"));
       return Optional.empty();
     } catch (TapdbException refused) {
       if (refused.code() == ErrorCode.COMMAND_NOT_FOUND) {
         // members of a cluster send these to each other
         return Optional.of(name).filter(any -> !name.matches("_.*|replSet.*"));
-      } else if (refused.code() == ErrorCode.SEARCH_NOT_ENABLED) {
-        return Optional.of("Atlas Search");
       } else if (refused.getMessage().startsWith("Regular expression is invalid")) {
         return Optional.of("a regular expression");
       }

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.definitions.Selection;
+import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.SearchListing;
 import io.tapdb.tools.migrate.data.Crew;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.move.Mover;
 import io.tapdb.tools.migrate.move.Route;
+import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
@@ -21,6 +25,7 @@ import io.tapdb.tools.migrate.verify.Onlooker;
 import io.tapdb.tools.migrate.verify.OwnDatabases;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -194,6 +199,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Supplier<List<Difference>> definitions =
         () -> {
           List<Difference> found = Difference.ofDefinitions(route, open.isEmpty(), own.get());
+          found.addAll(Difference.ofSearchIndexes(route));
           if (!options.noUsers && move.map(Move::carriesUsers).orElse(true)) {
             found.addAll(Difference.ofLogins(route, open.map(Ledger::move).or(() -> move)));
           }
@@ -330,8 +336,24 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         () ->
             Stream.of(origin, target)
                 .filter(Objects::nonNull)
-                .flatMap(side -> persist(new Listing(side, scope)::all).stream())
+                .flatMap(
+                    side -> persist(() -> withSearchIndexes(new Listing(side, scope))).stream())
                 .toList());
+  }
+
+  /** The definitions, with the names of search indexes among those of the others. */
+  private static List<Shape> withSearchIndexes(Listing listing) {
+    SearchListing search = new SearchListing(listing);
+    List<Shape> all = new ArrayList<>();
+    for (Shape each : listing.all()) {
+      List<Doc> indexes = new ArrayList<>(each.indexes());
+      search
+          .of(each)
+          .orElse(List.of())
+          .forEach(index -> indexes.add(Bsons.doc("name", index.name())));
+      all.add(each.withIndexes(indexes));
+    }
+    return all;
   }
 
   private Move begin() {

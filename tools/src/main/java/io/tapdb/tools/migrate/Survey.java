@@ -13,10 +13,12 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.tools.backup.Sizes;
 import io.tapdb.tools.backup.ToolNode;
 import io.tapdb.tools.definitions.Refusals;
+import io.tapdb.tools.definitions.SearchIndex;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Adaptation;
 import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.SearchListing;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Failure;
@@ -66,6 +68,7 @@ final class Survey {
     route.scope().selection().requireAllIn(shapes, "the origin");
     lookAtOrigin();
     shapes.forEach(this::lookAt);
+    route.unmovedSearchIndexes().forEach(text -> remark("", text));
     if (route.target() != null && move.isEmpty()) {
       lookAtTarget();
     }
@@ -245,10 +248,12 @@ final class Survey {
     if (!target.isTapdb() || (route.origin().server().isTapdb() && logs.isEmpty())) {
       return;
     }
+    SearchListing search = new SearchListing(route.atOrigin());
     try (ToolNode stage = ToolNode.scratch()) {
       for (Shape shape : shapes) {
         Shape adapted = new Adaptation(route.origin().server(), target, true).of(shape);
-        Refusals.of(stage, adapted)
+        List<SearchIndex> indexes = shape.isView() ? List.of() : search.of(shape).orElse(List.of());
+        Refusals.of(stage, adapted, indexes)
             .forEach(refusal -> refused(shape, refusal.index(), refusal.toString()));
       }
       new RecordedQueries(route, new Lacks(stage), report).print(logs);

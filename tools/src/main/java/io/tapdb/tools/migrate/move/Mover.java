@@ -47,6 +47,7 @@ public final class Mover implements Pace, AutoCloseable {
   private final Lease lease;
   private final Copier copier;
   private final IndexBuilds builds;
+  private final SearchMoves searches;
   private final Consumer<Progress> observer;
   private BiConsumer<String, List<Value>> touched = (collection, ids) -> {};
   private long changes;
@@ -70,6 +71,7 @@ public final class Mover implements Pace, AutoCloseable {
     this.observer = observer;
     copier = new Copier(route, lease, crew);
     builds = new IndexBuilds(route);
+    searches = new SearchMoves(route, lease);
   }
 
   private void insist(Runnable work) {
@@ -158,6 +160,7 @@ public final class Mover implements Pace, AutoCloseable {
           }
           follow(copier.round(alignment.all(), writer.position()) ? 0 : 20);
           builds.tend(alignment, writer.position());
+          searches.tend(alignment.all(), writer.position());
           report();
         });
   }
@@ -218,6 +221,16 @@ public final class Mover implements Pace, AutoCloseable {
     insist(() -> refresh(true));
   }
 
+  /**
+   * Carries the search indexes for the last time, and waits until the target has built them.
+   * Listing them is too slow for a pause of writes, since MongoDB asks another service.
+   */
+  public void completeSearchIndexes() {
+    searches.lookAgain();
+    catchUp(touched);
+    searches.rest();
+  }
+
   /** What appears later, as by {@code $out}, is copied and indexed as a part of following. */
   private Progress.Phase phase() {
     backlog = backlog == null ? new HashSet<>(unready()) : backlog;
@@ -266,7 +279,8 @@ public final class Mover implements Pace, AutoCloseable {
             each ->
                 !each.isSettled(writer.position())
                     || !each.missingIndexes.isEmpty()
-                    || builds.isRunning(each))
+                    || builds.isRunning(each)
+                    || !searches.isReady(each))
         .map(each -> each.key)
         .collect(Collectors.toSet());
   }

@@ -2,16 +2,19 @@
 package io.tapdb.tools.migrate.move;
 
 import io.tapdb.tools.definitions.Gap;
+import io.tapdb.tools.definitions.SearchIndex;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Adaptation;
 import io.tapdb.tools.migrate.catalog.Listing;
 import io.tapdb.tools.migrate.catalog.Logins;
 import io.tapdb.tools.migrate.catalog.Scope;
+import io.tapdb.tools.migrate.catalog.SearchListing;
 import io.tapdb.tools.migrate.data.Pair;
 import io.tapdb.tools.migrate.feed.Feed;
 import io.tapdb.tools.migrate.feed.Sight;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -43,7 +46,7 @@ public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer
     return new Adaptation(origin.server(), target.server(), hasEnded);
   }
 
-  /** Names the options that do not carry over. No comparison sees them. */
+  /** Names the options and search indexes that do not carry over. No comparison sees them. */
   public void warnOfOwnOptions() {
     for (Shape each : Waits.persist(warnings, atOrigin()::all)) {
       List<String> names = adaptation(true).leftOut(each);
@@ -51,6 +54,25 @@ public record Route(Side origin, Side target, Scope scope, Sight sight, Consumer
         warnings.accept(each.name() + ": the target lacks its options " + String.join(", ", names));
       }
     }
+    Waits.persist(warnings, this::unmovedSearchIndexes).forEach(warnings);
+  }
+
+  /** Says which search indexes do not carry over. */
+  public List<String> unmovedSearchIndexes() {
+    SearchListing from = new SearchListing(atOrigin());
+    SearchListing to = target == null ? null : new SearchListing(atTarget());
+    List<String> lines = new ArrayList<>();
+    for (Shape each : atOrigin().all()) {
+      List<SearchIndex> indexes = from.of(each).orElse(List.of());
+      if (!indexes.isEmpty() && (each.isView() || (to != null && to.of(each).isEmpty()))) {
+        String why =
+            each.isView() ? "it is on a view" : to.refusal().orElse("the target has no search");
+        indexes.forEach(index -> lines.add(each.name() + ": " + index + " does not move: " + why));
+      }
+    }
+    from.refusal()
+        .ifPresent(why -> lines.add("search indexes do not move, if there are any: " + why));
+    return lines;
   }
 
   /** Reads the users and roles. */

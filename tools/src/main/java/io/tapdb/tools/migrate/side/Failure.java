@@ -103,4 +103,9 @@ public final class Failure extends RuntimeException {
   public boolean passes() {
     return passes;
   }
+
+  /** The code of a server, or 0. */
+  public int code() {
+    return code;
+  }
 }

@@ -2,8 +2,10 @@
 package io.tapdb.tools.migrate.verify;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.tools.definitions.SearchIndex;
 import io.tapdb.tools.definitions.Shape;
 import io.tapdb.tools.migrate.catalog.Logins;
+import io.tapdb.tools.migrate.catalog.SearchListing;
 import io.tapdb.tools.migrate.data.Slice;
 import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Key;
@@ -76,6 +78,43 @@ public record Difference(String namespace, String kind, String text) {
                     new Difference(
                         each.name().toString(), "definition", "it is only at the target")));
     return found;
+  }
+
+  /** The differences in search indexes, as far as both sides list them. */
+  public static List<Difference> ofSearchIndexes(Route route) {
+    SearchListing origin = new SearchListing(route.atOrigin());
+    SearchListing target = new SearchListing(route.atTarget());
+    boolean isCompleted = !route.target().server().isTapdb();
+    List<Difference> found = new ArrayList<>();
+    for (Shape shape : route.atOrigin().all()) {
+      List<SearchIndex> wanted = shape.isView() ? null : origin.of(shape).orElse(null);
+      List<SearchIndex> present = wanted == null ? null : target.of(shape).orElse(null);
+      if (present != null) {
+        between(present, wanted, isCompleted)
+            .forEach(
+                text -> found.add(new Difference(shape.name().toString(), "definition", text)));
+      }
+    }
+    return found;
+  }
+
+  private static List<String> between(
+      List<SearchIndex> present, List<SearchIndex> wanted, boolean isCompleted) {
+    List<String> texts = new ArrayList<>();
+    for (SearchIndex needs : wanted) {
+      SearchIndex has = needs.in(present).orElse(null);
+      if (has == null) {
+        texts.add(needs + " is missing");
+      } else if (!has.fits(needs, isCompleted)) {
+        texts.add(needs + " has another definition");
+      } else if (has.hasFailed() && !needs.hasFailed()) {
+        texts.add(needs + " has failed at the target");
+      }
+    }
+    present.stream()
+        .filter(has -> has.in(wanted).isEmpty())
+        .forEach(has -> texts.add(has + " is only at the target"));
+    return texts;
   }
 
   /** The keys of the collections that moves from elsewhere have made at the target. */
