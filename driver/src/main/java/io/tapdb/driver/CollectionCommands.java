@@ -3,6 +3,7 @@ package io.tapdb.driver;
 
 import io.tapdb.driver.internal.bson.CommandWriter;
 import io.tapdb.driver.internal.bson.DocumentReader;
+import io.tapdb.driver.internal.bson.Encoding;
 import io.tapdb.driver.internal.bson.FieldList;
 import io.tapdb.driver.internal.bson.InsertEncoder;
 import io.tapdb.driver.internal.command.Batch;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonNull;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 import org.bson.Document;
 import org.bson.codecs.Codec;
@@ -39,6 +41,8 @@ import org.bson.conversions.Bson;
 record CollectionCommands<T>(
     Scope scope, String name, Codec<T> codec, InsertEncoder<T> inserts, DocumentReader<T> reader) {
   /** Initial buffer for a command with small documents; it grows if needed. */
+  static final String DEFAULT_SEARCH_INDEX = "default";
+
   private static final int SMALL = 512;
 
   /** Size in bytes of an insert command without its document. */
@@ -200,6 +204,41 @@ record CollectionCommands<T>(
   Operation<Void> dropIndex(Bson keys) {
     CommandWriter command = CommandWriter.on("dropIndexes", name, SMALL).document("index", keys);
     return scope.writing(command, Replies::done);
+  }
+
+  Operation<String> createSearchIndex(String index, Bson definition) {
+    Document model = new Document("name", Objects.requireNonNull(index, "index"));
+    return createSearchIndexes(List.of(model.append("definition", definition.toBsonDocument())))
+        .then(List::getFirst);
+  }
+
+  Operation<List<String>> createSearchIndexes(List<? extends Bson> models) {
+    CommandWriter command = CommandWriter.on("createSearchIndexes", name, SMALL);
+    List<String> names =
+        models.stream()
+            .map(
+                each ->
+                    each.toBsonDocument()
+                        .getString("name", new BsonString(DEFAULT_SEARCH_INDEX))
+                        .getValue())
+            .toList();
+    return scope.writing(command.documents("indexes", models), Replies::done).then(done -> names);
+  }
+
+  Operation<Void> updateSearchIndex(String index, Bson definition) {
+    CommandWriter command =
+        CommandWriter.on("updateSearchIndex", name, SMALL).string("name", index);
+    return scope.writing(command.document("definition", definition), Replies::done);
+  }
+
+  Operation<Void> dropSearchIndex(String index) {
+    CommandWriter command = CommandWriter.on("dropSearchIndex", name, SMALL).string("name", index);
+    return scope.writing(command, Replies::gone);
+  }
+
+  TapAggregate<Document> listSearchIndexes() {
+    List<Document> pipeline = List.of(new Document("$listSearchIndexes", new Document()));
+    return new TapAggregate<>(scope, name, pipeline, DocumentReader.of(Encoding.DOCUMENT));
   }
 
   Operation<Void> drop() {

@@ -282,6 +282,45 @@ public final class TapAsyncCollection<T> {
     return dropIndex("*");
   }
 
+  /**
+   * Creates the search index {@code default}, of the type {@code search}; its build may end later.
+   */
+  public CompletableFuture<String> createSearchIndex(Bson definition) {
+    return createSearchIndex(CollectionCommands.DEFAULT_SEARCH_INDEX, definition);
+  }
+
+  /**
+   * Creates a search index of the type {@code search} and returns its name; its build may end
+   * later.
+   */
+  public CompletableFuture<String> createSearchIndex(String index, Bson definition) {
+    return commands.scope().send(commands.createSearchIndex(index, definition));
+  }
+
+  /**
+   * Creates search indexes and returns their names. Each is given as a document with a {@code
+   * definition}, and may have a {@code name} and the {@code type} {@code search} or {@code
+   * vectorSearch}.
+   */
+  public CompletableFuture<List<String>> createSearchIndexes(List<? extends Bson> models) {
+    return commands.scope().send(commands.createSearchIndexes(models));
+  }
+
+  /** Returns the search indexes with their states, each as a document. */
+  public CompletableFuture<List<Document>> listSearchIndexes() {
+    return commands.listSearchIndexes().toListAsync();
+  }
+
+  /** Gives a search index another definition. The old one answers until the new one is built. */
+  public CompletableFuture<Void> updateSearchIndex(String index, Bson definition) {
+    return commands.scope().send(commands.updateSearchIndex(index, definition));
+  }
+
+  /** Drops a search index, unless the collection does not exist. */
+  public CompletableFuture<Void> dropSearchIndex(String index) {
+    return commands.scope().send(commands.dropSearchIndex(index));
+  }
+
   /** Drops the collection if it exists. */
   public CompletableFuture<Void> drop() {
     return commands.scope().send(commands.drop());

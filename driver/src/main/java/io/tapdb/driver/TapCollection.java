@@ -312,6 +312,45 @@ public final class TapCollection<T> {
     dropIndex("*");
   }
 
+  /**
+   * Creates the search index {@code default}, of the type {@code search}; its build may end later.
+   */
+  public String createSearchIndex(Bson definition) {
+    return createSearchIndex(CollectionCommands.DEFAULT_SEARCH_INDEX, definition);
+  }
+
+  /**
+   * Creates a search index of the type {@code search} and returns its name; its build may end
+   * later.
+   */
+  public String createSearchIndex(String index, Bson definition) {
+    return commands.scope().run(commands.createSearchIndex(index, definition));
+  }
+
+  /**
+   * Creates search indexes and returns their names. Each is given as a document with a {@code
+   * definition}, and may have a {@code name} and the {@code type} {@code search} or {@code
+   * vectorSearch}.
+   */
+  public List<String> createSearchIndexes(List<? extends Bson> models) {
+    return commands.scope().run(commands.createSearchIndexes(models));
+  }
+
+  /** Returns the search indexes with their states, each as a document. */
+  public List<Document> listSearchIndexes() {
+    return commands.listSearchIndexes().toList();
+  }
+
+  /** Gives a search index another definition. The old one answers until the new one is built. */
+  public void updateSearchIndex(String index, Bson definition) {
+    commands.scope().run(commands.updateSearchIndex(index, definition));
+  }
+
+  /** Drops a search index, unless the collection does not exist. */
+  public void dropSearchIndex(String index) {
+    commands.scope().run(commands.dropSearchIndex(index));
+  }
+
   /** Drops the collection if it exists. */
   public void drop() {
     commands.scope().run(commands.drop());

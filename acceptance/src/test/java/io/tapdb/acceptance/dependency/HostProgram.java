@@ -126,6 +126,16 @@ final class HostProgram {
     try (var set = EmbeddedTapDb.start(round % 10 == 0 ? 3 : 1)) {
       int primary = set.primary();
       set.command(primary, "test", "{insert: 'c', documents: [{}, {}, {}]}");
+      if (round % 2 == 0) {
+        set.command(
+            primary,
+            "test",
+            "{createSearchIndexes: 'c', indexes: [{definition: {mappings: {dynamic: true}}}]}");
+        set.command(
+            primary,
+            "test",
+            "{aggregate: 'c', pipeline: [{$search: {exists: {path: '_id'}}}], cursor: {batchSize: 1}}");
+      }
       set.command(primary, "admin", "{fsync: 1}");
       set.command(primary, "test", "{find: 'c', batchSize: 1}");
       set.kill(primary);

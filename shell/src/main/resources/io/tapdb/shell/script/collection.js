@@ -197,6 +197,37 @@
       return this._change('collMod', { index: { ...which, hidden } });
     }
 
+    /** Takes a name, a type and a definition, of which the first two may be left out; or all in one document. */
+    createSearchIndex(...all) {
+      const [name, type] = all.filter((each) => typeof each === 'string');
+      const given = all.find((each) => typeof each === 'object' && each !== null);
+      if (given === undefined) {
+        throw new TypeError('A search index has a definition, such as {mappings: {dynamic: true}}');
+      }
+      const index = name === undefined && 'definition' in given ? given : { name, type, definition: given };
+      return this.createSearchIndexes([index])[0];
+    }
+    createSearchIndexes(indexes) {
+      const reply = this._change('createSearchIndexes', { indexes: indexes.map((index) => tap.given(index)) });
+      return reply.indexesCreated.map((index) => index.name);
+    }
+    getSearchIndexes(name) {
+      const which = typeof name === 'string' ? { name } : {};
+      return this._database._drain({ aggregate: this._name, pipeline: [{ $listSearchIndexes: which }], cursor: {} });
+    }
+    updateSearchIndex(name, definition) {
+      this._change('updateSearchIndex', { name, definition });
+    }
+    dropSearchIndex(name) {
+      try {
+        this._change('dropSearchIndex', { name });
+      } catch (error) {
+        if (error.code !== tap.NAMESPACE_NOT_FOUND) {
+          throw error;
+        }
+      }
+    }
+
     drop(options = {}) {
       try {
         this._change('drop', options);

@@ -16,8 +16,6 @@
       'cloneDatabase', 'cloneCollection', 'copyDatabase', 'getLastError', 'getLastErrorObj', 'maxScan', 'setSlaveOk',
       'setCausalConsistency', 'isCausalConsistency'],
     "TapDB's shell lacks it": ['sql', 'addOption', 'objsLeftInBatch'],
-    'there are no search indexes': [
-      'getSearchIndexes', 'createSearchIndex', 'createSearchIndexes', 'updateSearchIndex', 'dropSearchIndex'],
     'there is no encryption': [
       'createEncryptedCollection', 'compactStructuredEncryptionData', 'getKeyVault', 'getClientEncryption'],
   }).flatMap(([reason, names]) => names.map((name) => [name, reason])));
