@@ -57,6 +57,7 @@ nav:
       - docs/use/transactions.md
       - docs/use/change-streams.md
       - docs/use/time-series.md
+      - docs/use/search.md
       - docs/use/text-search.md
       - docs/use/fusion.md
       - docs/use/geospatial.md

@@ -31,6 +31,8 @@ class DocsTest {
           "PyMongo",
           "SeaweedFS",
           "MongoEngine",
+          "LangChain",
+          "Float32Array",
           "ReturnDocument",
           "WiredTiger",
           "ExternalDNS",
