@@ -53,6 +53,7 @@ class DocsTest {
           "Buffer",
           "JetStream",
           "DolphinDB",
+          "WordNet",
           "MapDB",
           "Arena",
           "GraalJS",
