@@ -79,13 +79,19 @@ public final class PageCache implements RecordCache {
           int index = run.ceiling(key);
           return index < run.count() && run.compare(index, key) == 0 ? run.value(index) : null;
         }
+        byte[] large = loader.leftOut(key);
+        if (large != null) {
+          return large;
+        }
       }
     }
     return source.read(table, key);
   }
 
-  private static boolean mayKeep(Source source, int table) {
-    return source.isNewest() && !CachePolicy.hasHugeRecords(source.totals(table));
+  private boolean mayKeep(Source source, int table) {
+    return pages.frames.capacity() > 0
+        && source.isNewest()
+        && !CachePolicy.hasHugeRecords(source.totals(table));
   }
 
   /**

@@ -77,7 +77,7 @@ final class PageLoader implements AutoCloseable {
     boolean byIds = Tables.kind(table) == Tables.RECORDS && !reverse;
     int entries = byIds ? CachePolicy.recordsInPage(source.totals(table)) : Integer.MAX_VALUE;
     int bytes = byIds || reverse ? CachePolicy.maxBytes(table) : CachePolicy.fillBytes(table);
-    if (!reverse && key != null && Keys.compare(key, position) == 0) {
+    if (!reverse && isAt(position)) {
       return readFrom(key, entries, bytes);
     }
     byte[] start =
@@ -93,8 +93,19 @@ final class PageLoader implements AutoCloseable {
       return range;
     }
     // the entries before the position were larger than usual
-    open(position, gap.high());
+    if (!isAt(position)) {
+      open(position, gap.high());
+    }
     return readFrom(position.clone(), entries, bytes);
+  }
+
+  private boolean isAt(byte[] position) {
+    return key != null && Keys.compare(key, position) == 0;
+  }
+
+  /** The value of a key that it has read but found too large for a page; otherwise null. */
+  byte[] leftOut(byte[] position) {
+    return isAt(position) ? value : null;
   }
 
   private static byte[] firstOfPage(byte[] record, int entries) {

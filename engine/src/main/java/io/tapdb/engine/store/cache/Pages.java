@@ -62,7 +62,7 @@ final class Pages {
     if (access != Access.OVERSIZE_SCAN) {
       epoch = (int) (++misses / Math.max(1, frames.capacity() / CachePolicy.IDLE_EPOCHS));
     }
-    return frames.capacity() == 0 ? Action.PASS : CachePolicy.onMiss(access, room(), misses);
+    return CachePolicy.onMiss(access, room(), misses);
   }
 
   /** Looks at one page, and leaves the hand on it if it is idle. */

@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -176,6 +178,63 @@ class PageCacheTest {
   private static byte[] first(Snapshot snapshot) {
     try (EntryCursor keys = snapshot.scanAndCache(INDEX, KeyRange.ALL, false)) {
       return keys.next() ? keys.key() : null;
+    }
+  }
+
+  @Test
+  void aRecordThatFitsNoPageIsReadOnce() throws IOException {
+    load(RECORDS, 100, 10);
+    scene.write(RECORDS, 1, 2, Page.MAX_VALUE_BYTES + 1);
+    scene.flush();
+    try (Snapshot snapshot = scene.store.open()) {
+      CountedSource source = new CountedSource(snapshot);
+
+      assertThat(scene.cache.get(source, RECORDS, key(RECORDS, 1), snapshot.timestamp()))
+          .isEqualTo(scene.now(RECORDS).get(1));
+      assertThat(source.reads).isOne();
+    }
+  }
+
+  /** Counts the lookups and scans of a snapshot whose entries are all flushed. */
+  private static final class CountedSource implements RecordCache.Source {
+    private final Snapshot snapshot;
+    private int reads;
+
+    CountedSource(Snapshot snapshot) {
+      this.snapshot = snapshot;
+    }
+
+    @Override
+    public long timestamp() {
+      return snapshot.timestamp();
+    }
+
+    @Override
+    public boolean isNewest() {
+      return true;
+    }
+
+    @Override
+    public boolean isMemoryOnly() {
+      return false;
+    }
+
+    @Override
+    public CollectionTotals totals(int table) {
+      return CollectionTotals.NONE;
+    }
+
+    @Override
+    public byte[] read(int table, byte[] key) {
+      try (EntryCursor found = read(table, KeyRange.prefix(key), false, false)) {
+        return found.next() ? found.value() : null;
+      }
+    }
+
+    @Override
+    public EntryCursor read(int table, KeyRange range, boolean reverse, boolean isLong) {
+      reads++;
+      return snapshot.scan(table, range, reverse);
     }
   }
 
