@@ -39,16 +39,16 @@ find_wanted_memory() {
   wanted_memory=${wanted_memory:-$in_file}
 }
 
-# Sets heap to the MiB of the last -Xmx among these flags, if there is one.
-take_heap() {
-  local last='.*-Xmx([0-9]+)([kKmMgGtT]?)'
-  [[ $1 =~ $last ]] || return 0
-  heap=$((10#${BASH_REMATCH[1]}))
+# Sets size to the MiB, rounded up, of the last of the user's flags that begins so. Fails if there is none.
+users_size() {
+  local last=".*$1([0-9]+)([kKmMgGtT]?)"
+  [[ ${TAPDB_JAVA_OPTS:-} =~ $last ]] || return 1
+  size=$((10#${BASH_REMATCH[1]}))
   case ${BASH_REMATCH[2]} in
-    '') heap=$((heap >> 20)) ;;
-    [kK]) heap=$((heap >> 10)) ;;
-    [gG]) heap=$((heap << 10)) ;;
-    [tT]) heap=$((heap << 20)) ;;
+    '') size=$(((size + 1048575) >> 20)) ;;
+    [kK]) size=$(((size + 1023) >> 10)) ;;
+    [gG]) size=$((size << 10)) ;;
+    [tT]) size=$((size << 20)) ;;
   esac
 }
 
@@ -56,7 +56,7 @@ take_heap() {
 divide_memory() {
   # classes, compiled code, stacks and RocksDB's own buffers; the collector's tables and malloc's waste grow with the rest
   runtime=$((224 + $1 / 32))
-  local replication=128 connections
+  local replication=128 connections size
   local rest=$(($1 - runtime - replication))
   # requests and memtables need little, and a large heap only makes collections longer
   heap=$((512 + ($1 > 2048 ? $1 - 2048 : 0) / 8))
@@ -65,13 +65,17 @@ divide_memory() {
   ((heap > rest * 7 / 10)) && heap=$((rest * 7 / 10))
   # beyond this, references take twice the space
   ((heap > 31744)) && heap=31744
-  take_heap "${TAPDB_JAVA_OPTS:-}"
+  # the JVM refuses an initial size above the limit
+  users_size -Xms && ((heap < size)) && heap=$size
+  users_size -Xmx && heap=$size
   # the limit of the account of connections: see MemoryShares
   connections=$(((heap * 3 + 15) / 16))
   ((connections < 80)) && connections=80
   direct=$((connections + replication))
   cache=$(($1 - runtime - heap - direct))
-  # only a heap of the user's can leave so little
+  # a cache that took all direct memory would leave none to read a file or a socket
+  users_size -XX:MaxDirectMemorySize= && ((size > 0 && cache > size - direct)) && cache=$((size - direct))
+  # only sizes of the user's can leave so little
   ((cache < 32)) && cache=32
   return 0
 }

@@ -103,6 +103,21 @@ class MemoryPlanTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"-Xms2g, 2048", "-Xms128m, 768", "-Xms1g -Xmx2g, 2048", "-Xms2097153k, 2049"})
+  void theHeapHoldsTheUsersInitialSize(String users, int heap) throws Exception {
+    assertThat(run("TAPDB_JAVA_OPTS='" + users + "'; " + FLAGS, "--memoryMB=4096"))
+        .contains("-Xmx" + heap + "m");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1g, 752", "64m, 32", "64G, 2704"})
+  void theCacheLeavesNetworkBuffersTheirPartOfTheUsersDirectMemory(String limit, int cache)
+      throws Exception {
+    String users = "TAPDB_JAVA_OPTS=-XX:MaxDirectMemorySize=" + limit + "; ";
+    assertThat(run(users + FLAGS, "--memoryMB=4096")).contains("cacheMB=" + cache + " ");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "processManagement:\n  memoryMB: 2048",
