@@ -4,7 +4,6 @@ package io.tapdb.shell.cluster;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.shell.cluster.LocalMember.Readiness;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,11 +26,11 @@ public final class LocalCluster {
   private static final int ALREADY_INITIALIZED = 23;
   private static final int CONFIGURATION_IN_PROGRESS = 109;
 
-  /**
-   * Members of sets up to this size get the default memory, which leaves more than half of the
-   * machine free.
-   */
+  /** Members of sets up to this size get the default memory, a quarter of the machine. */
   private static final int MEMBERS_OF_FULL_SIZE = 3;
+
+  /** The members of a larger set share as much. */
+  private static final int PERCENT_OF_A_SET = 75;
 
   private final Path directory;
   private final Layout layout;
@@ -145,18 +144,9 @@ public final class LocalCluster {
     } else if (!layout.memory().isEmpty()) {
       options.addAll(List.of("--memoryMB", layout.memory()));
     } else if (layout.nodes() > MEMBERS_OF_FULL_SIZE) {
-      long share = machineMegabytes() / layout.nodes();
-      options.addAll(List.of("--cacheSizeMB", Long.toString(Math.max(64, share / 8))));
-      javaOptions = "-Xmx" + Math.max(512, share / 4) + "m";
+      options.addAll(List.of("--memoryMB", PERCENT_OF_A_SET / layout.nodes() + "%"));
     }
     return members.get(number).start(start, options, javaOptions);
-  }
-
-  private static long machineMegabytes() {
-    return ManagementFactory.getOperatingSystemMXBean()
-            instanceof com.sun.management.OperatingSystemMXBean system
-        ? system.getTotalMemorySize() >> 20
-        : 4096;
   }
 
   /**
