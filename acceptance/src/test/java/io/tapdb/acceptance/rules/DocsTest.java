@@ -54,6 +54,8 @@ class DocsTest {
           "JetStream",
           "DolphinDB",
           "WordNet",
+          "ActiveProcessorCount",
+          "MaxDirectMemorySize",
           "MapDB",
           "Arena",
           "GraalJS",
