@@ -275,6 +275,7 @@ class SearchIndexesTest {
     assertThat(test.engine().search().summary().failed().getFirst().reason())
         .contains("No space left");
     assertThat(engine.found("tea")).hasSize(2 * MANY);
+    assertThat(engine.status("default").getFirst().diskBytes()).isPositive();
 
     engine.directories.full(false);
     engine.settle();

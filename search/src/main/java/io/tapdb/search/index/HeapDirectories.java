@@ -8,10 +8,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.lucene.index.MergeScheduler;
 import org.apache.lucene.index.SerialMergeScheduler;
+import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FilterDirectory;
 import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.IndexOutput;
 import org.apache.lucene.store.NoLockFactory;
 
@@ -27,18 +29,49 @@ public final class HeapDirectories implements Directories {
   public synchronized Directory open(String name) {
     Directory kept =
         directories.computeIfAbsent(name, any -> new ByteBuffersDirectory(NoLockFactory.INSTANCE));
-    return new FilterDirectory(kept) {
-      @Override
-      public IndexOutput createOutput(String file, IOContext context) throws IOException {
-        if (full) {
-          throw new IOException("No space left on device");
-        }
-        return super.createOutput(file, context);
-      }
+    return new Opened(kept);
+  }
 
-      @Override
-      public void close() {}
-    };
+  /** Like a directory on disk, it refuses calls once it is closed, and its files stay. */
+  private final class Opened extends FilterDirectory {
+    private volatile boolean closed;
+
+    Opened(Directory kept) {
+      super(kept);
+    }
+
+    @Override
+    public IndexOutput createOutput(String file, IOContext context) throws IOException {
+      ensureOpen();
+      if (full) {
+        throw new IOException("No space left on device");
+      }
+      return super.createOutput(file, context);
+    }
+
+    @Override
+    public IndexInput openInput(String file, IOContext context) throws IOException {
+      ensureOpen();
+      return super.openInput(file, context);
+    }
+
+    @Override
+    public long fileLength(String file) throws IOException {
+      ensureOpen();
+      return super.fileLength(file);
+    }
+
+    @Override
+    protected void ensureOpen() {
+      if (closed) {
+        throw new AlreadyClosedException("this Directory is closed");
+      }
+    }
+
+    @Override
+    public void close() {
+      closed = true;
+    }
   }
 
   @Override

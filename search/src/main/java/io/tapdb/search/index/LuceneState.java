@@ -51,10 +51,15 @@ final class LuceneState implements Searchable {
   private final List<Segment> segments;
   private final long heapBytes;
 
+  /** Measured at the beginning, since a state outlives its directory after a failure. */
+  private final long diskBytes;
+
   /** Made for the first search. */
   private volatile IndexReader reader;
 
-  private LuceneState(Blocks blocks, DirectoryReader files, List<Segment> segments) {
+  private LuceneState(
+      Blocks blocks, DirectoryReader files, long diskBytes, List<Segment> segments) {
+    this.diskBytes = diskBytes;
     this.blocks = blocks;
     this.files = files;
     this.segments = segments;
@@ -62,16 +67,18 @@ final class LuceneState implements Searchable {
   }
 
   static LuceneState empty(Blocks blocks) {
-    return new LuceneState(blocks, null, List.of());
+    return new LuceneState(blocks, null, 0, List.of());
   }
 
   /** The state of the files; it shares the caller's reference to the reader. */
   static LuceneState of(Blocks blocks, DirectoryReader files) throws IOException {
     List<Segment> segments = new ArrayList<>();
+    long diskBytes = 0;
     for (LeafReaderContext leaf : files.leaves()) {
       segments.add(Segment.of(leaf.reader()));
+      diskBytes += ((SegmentReader) leaf.reader()).getSegmentInfo().sizeInBytes();
     }
-    return new LuceneState(blocks, files, segments);
+    return new LuceneState(blocks, files, diskBytes, segments);
   }
 
   @Override
@@ -98,7 +105,9 @@ final class LuceneState implements Searchable {
       append(added, next);
     }
     retain();
-    return added.isEmpty() && hidden.isEmpty() ? this : new LuceneState(blocks, files, next);
+    return added.isEmpty() && hidden.isEmpty()
+        ? this
+        : new LuceneState(blocks, files, diskBytes, next);
   }
 
   /** Adds a segment for each record, unless one needs a writer or they would be too many. */
@@ -217,15 +226,7 @@ final class LuceneState implements Searchable {
 
   @Override
   public long diskBytes() {
-    long bytes = 0;
-    try {
-      for (LeafReaderContext leaf : files == null ? List.<LeafReaderContext>of() : files.leaves()) {
-        bytes += ((SegmentReader) leaf.reader()).getSegmentInfo().sizeInBytes();
-      }
-    } catch (IOException mergedAway) {
-      // the next state has the files that have taken their place
-    }
-    return bytes;
+    return diskBytes;
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
@@ -201,6 +202,53 @@ class SearchInSetTest {
       assertThat(aggregate(node, "c", "{$limit: 1}, " + TEA).get("code").int32()).isEqualTo(40602);
       assertThat(aggregate(node, "c", "{$facet: {a: [" + TEA + "]}}").get("code").int32())
           .isEqualTo(40600);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aFusionRanksTheHitsOfWordsAndOfVectors() {
+    try (TestSet set = TestSet.of(1).initiate()) {
+      TestMember node = set.primary();
+      node.ok(
+          "{insert: 'c', documents: [{_id: 1, t: 'tea', v: [9]}, {_id: 2, t: 'green tea', v: [1]},"
+              + " {_id: 3, t: 'coffee', v: [2]}, {_id: 4, t: 'milk', v: [8]}]}");
+      node.ok(CREATE);
+      node.ok(
+          "{createSearchIndexes: 'c', indexes: [{name: 'v', type: 'vectorSearch', definition:"
+              + " {fields: [{type: 'vector', path: 'v', numDimensions: 1, similarity: 'euclidean'}]}}]}");
+      String inputs =
+          ("pipelines: {words: [" + TEA + "], near: [{$vectorSearch:")
+              + " {index: 'v', path: 'v', queryVector: [1], limit: 2, numCandidates: 10}}]}";
+      String scored = ", {$project: {score: {$meta: 'score'}}}";
+
+      assertThat(rows(node, "c", "{$rankFusion: {input: {" + inputs + "}}}" + scored))
+          .extracting(row -> row.get("_id").int32(), row -> Numbers.toDouble(row.get("score")))
+          .containsExactly(tuple(2, 1.0 / 61 + 1.0 / 62), tuple(1, 1.0 / 61), tuple(3, 1.0 / 62));
+      String weighted = ", normalization: 'none'}, combination: {weights: {words: 0}}}}";
+      assertThat(rows(node, "c", "{$scoreFusion: {input: {" + inputs + weighted + scored))
+          .extracting(row -> row.get("_id").int32(), row -> Numbers.toDouble(row.get("score")))
+          .containsExactly(tuple(2, 0.5), tuple(3, 0.25), tuple(1, 0.0));
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void anIndexThatCannotBeWrittenIsAWarningWhileThatLasts() {
+    try (TestSet set = indexed(1)) {
+      TestMember node = set.primary();
+      set.advance(20_000);
+      node.storeDiskIsFull(true);
+      insert(node, DOCUMENTS, 5, "1");
+      set.advance(20_000);
+      assertThat(node.ok("admin", "{replSetHealth: 1}").get("warnings").toString())
+          .contains("searchIndexFailing", "No space left");
+      assertThat(rows(node, "c", "{$listSearchIndexes: {}}").toString()).contains("No space left");
+      assertThat(rows(node, "c", TEA)).hasSize(DOCUMENTS + 5);
+
+      node.storeDiskIsFull(false);
+      set.advance(20_000);
+      assertThat(node.ok("admin", "{replSetHealth: 1}").toString()).doesNotContain("searchIndex");
     }
   }
 

@@ -151,6 +151,11 @@ public final class TestMember {
     host.fillLogDisk(isFull);
   }
 
+  /** The same for the disk of its store and its search indexes. */
+  public void storeDiskIsFull(boolean isFull) {
+    host.fillStoreDisk(isFull);
+  }
+
   /** Lets its disks sync nothing, or lets them go on. */
   public void stallDisk(boolean isStalled) {
     host.stallDisk(isStalled);
