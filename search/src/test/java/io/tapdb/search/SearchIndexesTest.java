@@ -304,12 +304,16 @@ class SearchIndexesTest {
   @Test
   void aCollectionThatTheIndexerCannotKeepUpWithIsOverloaded() {
     built();
-    for (int i = 1; i <= 12; i++) {
+    for (int i = 1; i <= 17; i++) {
       test.advanceClock(100_000);
       insert(1000 * i, 600);
     }
     test.engine().maintenance().advanceStable(test.engine().published());
     assertThat(engine.work(SearchedEngine.REFRESH_MILLIS)).isTrue();
+    assertThat(test.engine().search().summary().overloaded())
+        .as("old changes, as after a long build, may be indexed in a moment")
+        .isEmpty();
+    assertThat(engine.work(30_000)).isTrue();
     SearchSummary summary = test.engine().search().summary();
     assertThat(summary.delayMillis(TestEngine.COLL)).isPositive();
     assertThat(summary.delayMillis(new Namespace("test", "other"))).isZero();

@@ -25,6 +25,9 @@ final class LocalIndex {
   /** An index counts as idle after so many refreshes without a change. */
   private static final int IDLE_REFRESHES = 5;
 
+  /** The changes that wait after a build or an outage are old, but mostly indexed within this. */
+  private static final long BUSY_MILLIS = 30_000;
+
   private final Subject subject;
   private final SearchSettings settings;
   private final IndexFiles files;
@@ -40,6 +43,10 @@ final class LocalIndex {
   private long verifiedAt;
   private boolean closed;
   private volatile long fedAt;
+
+  /** When the built files last had all that was stable, or were first fed. */
+  private volatile long keptUpAt;
+
   private volatile boolean behind = true;
 
   /** Whether queries are served before the first build ends, since the collection was small. */
@@ -171,6 +178,7 @@ final class LocalIndex {
     behind = false;
     if ((due || wasBehind || !feed.isBuilt()) && (feed.isBehind(stable) || !feed.isBuilt())) {
       committedAt = files.isWriting() ? committedAt : now;
+      keptUpAt = wasBehind && feed.isBuilt() && fedAt != 0 ? keptUpAt : now;
       boolean more = true;
       for (int round = 0; more && round < ROUNDS_PER_STEP; round++) {
         more = feed.round(stable, operation);
@@ -364,7 +372,7 @@ final class LocalIndex {
           state == null ? 0 : state.diskBytes(),
           state == null ? 0 : state.segments(),
           isMerging(),
-          feed.isBuilt() && behind);
+          feed.isBuilt() && behind && fedAt - keptUpAt >= BUSY_MILLIS);
     } finally {
       if (state != null) {
         state.release();

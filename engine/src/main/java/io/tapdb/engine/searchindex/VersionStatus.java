@@ -10,7 +10,7 @@ import io.tapdb.engine.catalog.SearchIndexEntry;
  * @param progress how much of its build is done, from 0 to 1
  * @param lagSeconds how far its files are behind the data; queries make up for that
  * @param skipped how often a document was left out since the data were opened
- * @param busy whether the indexer has more to do for it than it can at once
+ * @param busy whether the indexer has been working on it for a while without catching up
  */
 public record VersionStatus(
     SearchIndexEntry index,
