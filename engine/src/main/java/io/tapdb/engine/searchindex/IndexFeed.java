@@ -150,7 +150,9 @@ final class IndexFeed {
 
   private void put(long recordId, Doc record, Operation operation) throws IOException {
     operation.checkForInterrupt();
-    String refusal = files.put(recordId, record);
+    int bytes = record == null ? 0 : record.length();
+    String refusal =
+        subject.shared().large().index(bytes, operation, () -> files.put(recordId, record));
     counts.recordsIndexed.increment();
     if (refusal != null) {
       counts.recordsSkipped.increment();

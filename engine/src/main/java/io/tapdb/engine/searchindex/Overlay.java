@@ -209,7 +209,7 @@ final class Overlay {
           bytes += record == null ? 0 : record.length();
         }
         Searchable before = made;
-        made = before.with(chunk);
+        made = subject.shared().large().index(bytes, memory.operation(), () -> before.with(chunk));
         before.release();
         memory.part().add(Math.max(0, made.heapBytes() - before.heapBytes()));
       }

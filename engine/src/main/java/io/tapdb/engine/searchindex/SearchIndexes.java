@@ -45,7 +45,13 @@ public final class SearchIndexes implements AutoCloseable {
   public SearchIndexes(VersionStore store, CatalogHistory catalogs, Setup setup) {
     this.shared =
         new Shared(
-            store, catalogs, setup.files(), setup.settings(), setup.events(), setup.counts());
+            store,
+            catalogs,
+            setup.files(),
+            setup.settings(),
+            setup.events(),
+            setup.counts(),
+            new LargeRecords());
     this.indexes = new LocalIndexes(shared);
     this.indexer = new Indexer(shared, indexes);
   }

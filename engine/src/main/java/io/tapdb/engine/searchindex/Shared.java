@@ -11,7 +11,8 @@ record Shared(
     SearchFiles files,
     SearchSettings settings,
     SearchEvents events,
-    SearchCounts counts) {
+    SearchCounts counts,
+    LargeRecords large) {
   /** The newest timestamp that can be read, and never be rolled back. */
   long stable() {
     long published = store.published().timestamp();
