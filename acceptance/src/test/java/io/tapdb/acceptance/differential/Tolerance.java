@@ -245,20 +245,13 @@ record Tolerance(String quote, Pattern commands, Predicate<Replies> test) {
                   inScript(replies, "-2147483648")
                       && Values.text(replies.tapdb()).contains("-21474836")),
           of(
-              "converts and splits as MongoDB 8.3 does",
-              "\\$(convert|toString|split|replace(One|All))",
-              refusedWith(
-                  "from (array|object|regex|timestamp|m(in|ax)Key) to string"
-                      + "|from binData to (int|long|double)"
-                      + "|second argument, found: regex|'find' be a string, found: /")),
+              "binary data convert to and from numbers",
+              "\\$(convert|to(Int|Long|Double))",
+              refusedWith("from binData to (int|long|double)")),
           of(
-              "converts and splits as MongoDB 8.3 does",
-              "to: \"string\", onError",
-              replies -> Answers.code(replies.mongod()) == 0 || Answers.code(replies.tapdb()) == 0),
-          of(
-              "converts and splits as MongoDB 8.3 does",
-              "to: \"(int|long|double)\", onError",
-              replies -> inScript(replies, "BinData")),
+              "take a regular expression",
+              "\\$(split|replace(One|All))",
+              refusedWith("second argument, found: regex|'find' be a string, found: /")),
           of("splits no character", "\\$replaceAll: [^}]*find", refusedWith("UTF-8")),
           of("the code of their kind", "\\$linearFill|\"linear\"", codes(15, 14)),
           of(

@@ -17,19 +17,42 @@ import java.nio.ByteOrder;
  * @param format null if none is given
  * @param order of the bytes of numbers in binary data
  * @param base of the digits of numbers in strings
+ * @param extended whether {@code byteOrder} or {@code base} is given, which earlier releases
+ *     refused
  */
-record ConversionTarget(byte type, Value subtype, BinaryFormat format, ByteOrder order, int base) {
+record ConversionTarget(
+    byte type, Value subtype, BinaryFormat format, ByteOrder order, int base, boolean extended) {
   private static final int LAST_STANDARD_SUBTYPE = BinaryVector.SUBTYPE;
   private static final int FIRST_USER_SUBTYPE = 128;
 
   ConversionTarget(byte type, Value subtype, BinaryFormat format) {
-    this(type, subtype, format, ByteOrder.LITTLE_ENDIAN, NumberForms.NO_BASE);
+    this(type, subtype, format, ByteOrder.LITTLE_ENDIAN, NumberForms.NO_BASE, false);
   }
 
   /** The same with the values of the arguments {@code byteOrder} and {@code base}. */
   ConversionTarget with(Value byteOrder, Value digits) {
+    boolean given = !byteOrder.isNullish() || !digits.isNullish();
     return new ConversionTarget(
-        type, subtype, format, NumberForms.order(byteOrder), NumberForms.base(digits));
+        type, subtype, format, NumberForms.order(byteOrder), NumberForms.base(digits), given);
+  }
+
+  /**
+   * Whether a value takes {@code onError} although it could be converted. It does in MongoDB 8.0
+   * and in earlier releases, whose programs must get the same answers.
+   */
+  boolean leavesToOnError(Value value) {
+    boolean binary = value.type() == BsonTypes.BINARY;
+    return !extended
+        && switch (type) {
+          case BsonTypes.BINARY -> NumberForms.hasBytes(value.type());
+          case BsonTypes.ARRAY -> binary || value.isString();
+          case BsonTypes.DOCUMENT -> value.isString();
+          default -> binary && NumberForms.hasBytes(type);
+        };
+  }
+
+  private boolean isVector() {
+    return subtype.isNumber() && Numbers.toDouble(subtype) == BinaryVector.SUBTYPE;
   }
 
   /** Reads the values of the arguments {@code to} and {@code format}. */
@@ -82,7 +105,7 @@ record ConversionTarget(byte type, Value subtype, BinaryFormat format, ByteOrder
     if (binary) {
       return fromBinary(value, variables);
     }
-    if (type == BsonTypes.STRING) {
+    if (type == BsonTypes.STRING && extended) {
       return base != NumberForms.NO_BASE && value.isNumber()
           ? NumberForms.toDigits(value, base)
           : JsonText.of(value, variables);
@@ -98,11 +121,12 @@ record ConversionTarget(byte type, Value subtype, BinaryFormat format, ByteOrder
     if (value.isString()) {
       return requiredFormat().read(value, subtype.isMissing() ? 0 : checkedSubtype());
     }
-    if (!value.isArray() && !NumberForms.hasBytes(value.type()) && value.type() != type) {
+    boolean vector = value.isArray() && (extended || isVector());
+    if (!vector && !NumberForms.hasBytes(value.type()) && value.type() != type) {
       return ValueConversion.convert(value, type);
     }
     int wanted = subtype.isMissing() ? 0 : checkedSubtype();
-    if (value.isArray()) {
+    if (vector) {
       return VectorConversion.toBinary(value, order, variables);
     }
     if (NumberForms.hasBytes(value.type())) {

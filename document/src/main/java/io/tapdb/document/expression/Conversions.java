@@ -89,6 +89,9 @@ final class Conversions extends ScopedExpression {
         ConversionTarget.of(target, format.evaluate(root, variables))
             .with(byteOrder.evaluate(root, variables), base.evaluate(root, variables));
     variables.countOperand(value);
+    if (onError != null && wanted.leavesToOnError(value)) {
+      return onError.evaluate(root, variables);
+    }
     try {
       return wanted.convert(value, variables);
     } catch (TapdbException failure) {

@@ -100,6 +100,8 @@ class ConversionTest {
         {$toDate: true} | 241
         {$toObjectId: "xyz"} | 241
         {$toObjectId: 5} | 241
+        {$toString: [[1]]} | 241
+        {$toString: {}} | 241
         {$toObject: {}} | 241
         {$convert: {input: 1, to: "foo"}} | 2
         {$convert: {input: 1, to: 99}} | 9

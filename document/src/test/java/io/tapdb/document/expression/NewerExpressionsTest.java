@@ -28,10 +28,10 @@ class NewerExpressionsTest {
         {$similarityEuclidean: {vectors: ['$a', '$b'], score: true}} | 0.23800671553691075
         {$similarityDotProduct: ['$bits', [1, 2, 4]]} | 6.0
         {$similarityCosine: ['$none', 1]} | null
-        {$convert: {input: [0, 1, 1], to: 'binData'}} | BinData(9, 'EAVg')
-        {$convert: {input: '$a', to: 'binData'}} | BinData(9, 'AwABAg==')
+        {$convert: {input: [0, 1, 1], to: {type: 5, subtype: 9}}} | BinData(9, 'EAVg')
+        {$convert: {input: '$a', to: {type: 5, subtype: 9}}} | BinData(9, 'AwABAg==')
         {$convert: {input: [1.5], to: 'binData', byteOrder: 'big'}} | BinData(9, 'JwA/wAAA')
-        {$toArray: {$convert: {input: '$b', to: 'binData'}}} | [3.0, 4.5]
+        {$toArray: {$convert: {input: '$b', to: {type: 5, subtype: 9}}}} | [3.0, 4.5]
         {$toArray: '$bits'} | [false, true, true]
         {$subtype: '$bits'} | 9
         {$sigmoid: 0} | 0.5
@@ -41,7 +41,8 @@ class NewerExpressionsTest {
         """
         {$similarityCosine: [[1], [1, 2]]} | 10413202
         {$similarityCosine: [[1], ['a']]} | 10413204
-        {$convert: {input: [128], to: 'binData'}} | 241
+        {$convert: {input: [128], to: {type: 5, subtype: 9}}} | 241
+        {$convert: {input: [1, 2], to: 'binData'}} | 241
         {$toArray: BinData(9, 'JwAA')} | 10506602
         {$sigmoid: [1]} | 14
         """);
@@ -69,12 +70,30 @@ class NewerExpressionsTest {
   }
 
   @Test
+  void whatTookOnErrorInEarlierReleasesStillDoes() {
+    gives(
+        "{b: BinData(0, 'Af4='), v: BinData(9, 'AwABAg==')}",
+        """
+        {$convert: {input: {a: 1}, to: 'string', onError: 0}} | 0
+        {$convert: {input: Timestamp(1, 2), to: 'string', onError: 0}} | 0
+        {$convert: {input: '$b', to: 'int', onError: 0}} | 0
+        {$convert: {input: 1, to: 'binData', onError: 0}} | 0
+        {$convert: {input: [1, 2], to: 'binData', onError: 0}} | 0
+        {$convert: {input: '$v', to: 'array', onError: 0}} | 0
+        {$convert: {input: '[1]', to: 'array', onError: 0}} | 0
+        {$convert: {input: '{}', to: 'object', onError: 0}} | 0
+        {$convert: {input: '$b', to: 'int', byteOrder: 'little', onError: 0}} | -511
+        {$convert: {input: [1, 2], to: {type: 5, subtype: 9}, onError: 0}} | BinData(9, 'AwABAg==')
+        """);
+  }
+
+  @Test
   void jsonIsWrittenAndRead() {
     gives(
         "{d: {a: [1, 2.5, null, true], s: 'x\"\\n'}, t: Timestamp(1, 2)}",
         """
-        {$toString: {a: '$d.a', t: '$t'}} | '{"a":[1,2.5,null,true],"t":"Timestamp(1, 2)"}'
-        {$eq: [{$toObject: {$toString: '$d'}}, '$d']} | true
+        {$convert: {input: {a: '$d.a', t: '$t'}, to: 'string', byteOrder: 'little'}} | '{"a":[1,2.5,null,true],"t":"Timestamp(1, 2)"}'
+        {$eq: [{$toObject: {$convert: {input: '$d', to: 'string', byteOrder: 'little'}}}, '$d']} | true
         {$toObject: '{"a": 1, "b": 3000000000, "a": 1e2}'} | {a: 100.0, b: 3000000000}
         {$objectToArray: {$serializeEJSON: {input: 1, relaxed: false}}} | [{k: '$numberInt', v: '1'}]
         {$deserializeEJSON: {input: '$t', onError: 0}} | 0

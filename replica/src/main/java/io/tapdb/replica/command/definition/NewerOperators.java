@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.command.definition;
 
+import io.tapdb.document.bson.BinaryVector;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.replica.level.FeatureLevel;
@@ -91,10 +93,16 @@ public final class NewerOperators {
     return WITH_OUTPUT.contains(name) ? Place.STAGE_WITH_OUTPUT : Place.ANY;
   }
 
+  private static boolean isVector(Value to) {
+    Value subtype = to.isDocument() ? to.doc().get("subtype") : Value.MISSING;
+    return subtype.isNumber() && Numbers.toDouble(subtype) == BinaryVector.SUBTYPE;
+  }
+
   private static boolean isNewer(String name, Value argument, Place place) {
     Doc options = argument.isDocument() || argument.isArray() ? argument.doc() : Doc.EMPTY;
     return switch (name) {
-      case "$convert" -> options.has("base") || options.has("byteOrder");
+      case "$convert" ->
+          options.has("base") || options.has("byteOrder") || isVector(options.get("to"));
       case "$map", "$filter" -> options.has("arrayIndexAs");
       case "$reduce" -> options.has("as") || options.has("valueAs") || options.has("arrayIndexAs");
       case "$split" -> options.get("1").type() == BsonTypes.REGEX;

@@ -21,6 +21,7 @@ class NewerOperatorsTest {
                 "{$set: {a: {$currentDate: {}}}}",
                 "{$set: {a: {$map: {input: [], in: '$$IDX'}}}}",
                 "{$set: {a: {$convert: {input: 1, to: 'int', base: 2}}}}",
+                "{$set: {a: {$convert: {input: '$a', to: {type: 5, subtype: 9}}}}}",
                 "{$group: {_id: {$top: {input: []}}}}",
                 "{$group: {_id: 1, a: {$setUnion: '$a'}}}",
                 "{$bucket: {output: {a: {$concatArrays: '$a'}}}}",
