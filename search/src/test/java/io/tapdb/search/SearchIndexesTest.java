@@ -23,6 +23,7 @@ import io.tapdb.engine.write.Transaction;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.search.index.HeapDirectories;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.lucene.index.DirectoryReader;
@@ -52,6 +53,22 @@ class SearchIndexesTest {
     insert(0, MANY);
     engine.create("default", SearchedEngine.TEXT);
     engine.settle();
+  }
+
+  @Test
+  void aVectorFilterTellsIntegersApartThatAreOneDouble() {
+    test.insert(
+        List.of(
+            Json.parse("{_id: 1, v: [0, 0], n: NumberLong('9007199254740992')}"),
+            Json.parse("{_id: 2, v: [1, 1], n: NumberLong('9007199254740993')}")));
+    engine.create(
+        "default",
+        "{mappings: {fields: {n: {type: 'number'},"
+            + " v: {type: 'knnVector', dimensions: 2, similarity: 'euclidean'}}}}");
+    String search =
+        "[{$vectorSearch: {index: 'default', path: 'v', queryVector: [0, 0], exact: true,"
+            + " limit: 1, filter: {n: NumberLong('9007199254740993')}}}]";
+    assertThat(engine.aggregate(search, ReadAt.NEWEST)).singleElement().asString().contains("0993");
   }
 
   @Test

@@ -66,7 +66,7 @@ public final class TextSchema implements IndexSchema {
   @Override
   public List<Document> documents(Doc record) {
     return new RecordMapper(definition, index.analyzers(), dynamicPaths, index.vectors())
-        .map(record);
+        .map(record, analyzer);
   }
 
   @Override

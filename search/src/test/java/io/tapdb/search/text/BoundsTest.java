@@ -12,6 +12,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.Hits;
 import io.tapdb.search.text.field.DynamicPaths;
 import java.util.List;
@@ -44,6 +45,13 @@ class BoundsTest {
         "queryString: {defaultPath: 'a', query: '" + "(".repeat(5000) + "'}", "parentheses");
     String regex = "regex: {path: 'a', allowAnalyzedField: true, query: '";
     index.refuses(regex + "((a{999}){999}){999}'}", "repeats too much");
+    index.refuses(regex + "(a?){5000}'}", "repeats too much");
+    index.refuses(regex + "(a|()){4000}'}", "repeats too much");
+    index.refuses(regex + "[acegikmoqsuwy]{19000}'}", "repeats too much");
+    assertThat(index.matches(regex + "[a-z0-9_]{1,255}(x?){20}.*'}")).isEqualTo("1");
+    index.refuses(
+        "wildcard: {path: 'a', allowAnalyzedField: true, query: '" + "*".repeat(10_000) + "'}",
+        "too many wildcards");
     index.refuses(regex + "[ab]*a[ab]{40}'}", "too complex");
   }
 
@@ -76,6 +84,24 @@ class BoundsTest {
     TextSchema schema = TextIndex.ofField("{type: 'autocomplete', tokenization: 'nGram'}").schema;
     Doc large = new DocWriter().put("a", "x".repeat(1_000_000)).build();
     assertThatThrownBy(() -> schema.documents(large)).hasMessageContaining("too many grams");
+  }
+
+  @Test
+  void aDocumentIsBoundedByItsDifferentTerms() {
+    TextSchema schema = TextIndex.ofField("{type: 'autocomplete'}").schema;
+    Doc varied = new DocWriter().put("a", words(60_000)).build();
+    assertThatThrownBy(() -> schema.documents(varied)).hasMessageContaining("different words");
+    Doc repeated = new DocWriter().put("a", "green tea ".repeat(5000)).build();
+    assertThat(schema.documents(repeated)).hasSize(1);
+  }
+
+  @Test
+  void aDocumentIsBoundedByItsValues() {
+    DocWriter numbers = DocWriter.array();
+    IntStream.range(0, 150_000).forEach(i -> numbers.add(Value.of(i)));
+    Doc large = new DocWriter().put("a", numbers.buildArray()).build();
+    TextSchema schema = TextIndex.dynamic().schema;
+    assertThatThrownBy(() -> schema.documents(large)).hasMessageContaining("too many values");
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.NumericDocValuesField;
@@ -32,7 +33,7 @@ import org.apache.lucene.document.StringField;
 public final class RecordMapper {
 
   /** What a field costs besides its text, in the unit of {@link Analysis#BUDGET}. */
-  private static final int FIELD_COST = 32;
+  private static final int FIELD_COST = 128;
 
   private final TextDefinition definition;
   private final Analyzers analyzers;
@@ -58,8 +59,11 @@ public final class RecordMapper {
    *
    * @throws TapdbException if indexing it would take too much memory
    */
-  public List<Document> map(Doc record) {
+  public List<Document> map(Doc record, Analyzer analyzer) {
     new Part(definition.root()).fill(record);
+    if (cost > Vocabulary.MAX_TERMS) {
+      Vocabulary.check(block, analyzer);
+    }
     return block;
   }
 

@@ -23,6 +23,9 @@ final class TermPatterns {
   /** Lucene bounds the work to make an automaton deterministic, but not the size of its start. */
   private static final int MAX_STATES = 20_000;
 
+  /** A state gets the transitions of all that follow it with only optional parts between. */
+  private static final int MAX_TRANSITIONS = 500_000;
+
   private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N} ]*+");
 
   private TermPatterns() {}
@@ -30,6 +33,10 @@ final class TermPatterns {
   /** The text between the wildcards is normalized as the field's terms are. */
   static Query wildcard(String field, String pattern, Analysis analysis, Translation translation) {
     checkLength(pattern);
+    if (pattern.length() * pattern.chars().filter(letter -> letter == '*').count()
+        > MAX_TRANSITIONS) {
+      throw SearchError.of("the pattern has too many wildcards");
+    }
     StringBuilder normalized = new StringBuilder();
     StringBuilder text = new StringBuilder();
     for (int i = 0; i <= pattern.length(); i++) {
@@ -64,7 +71,9 @@ final class TermPatterns {
     }
     checkLength(pattern);
     try {
-      if (states(new RegExp(pattern)) <= MAX_STATES) {
+      RegExp parsed = new RegExp(pattern);
+      double states = states(parsed);
+      if (states <= MAX_STATES && states * optionalParts(parsed) <= MAX_TRANSITIONS) {
         return new RegexpQuery(term) {
           @Override
           protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes)
@@ -97,7 +106,24 @@ final class TermPatterns {
       case REGEXP_INTERSECTION -> first * second;
       case REGEXP_STRING -> part.s.length() + 1;
       case REGEXP_INTERVAL -> part.digits + 32;
+      case REGEXP_CHAR_CLASS -> part.from.length;
       default -> first + second + 1;
+    };
+  }
+
+  /** How many parts may match nothing, once the repetitions are written out. */
+  private static double optionalParts(RegExp part) {
+    if (part == null) {
+      return 0;
+    }
+    double inner = optionalParts(part.exp1) + optionalParts(part.exp2);
+    return switch (part.kind) {
+      case REGEXP_REPEAT_MIN -> inner * (part.min + 1.0) + 1;
+      case REGEXP_REPEAT_MINMAX ->
+          inner * Math.max(1, part.max) + (part.min < part.max || part.max == 0 ? 1 : 0);
+      case REGEXP_OPTIONAL, REGEXP_REPEAT, REGEXP_ANYSTRING -> inner + 1;
+      case REGEXP_STRING -> part.s.isEmpty() ? 1 : 0;
+      default -> inner;
     };
   }
 }
