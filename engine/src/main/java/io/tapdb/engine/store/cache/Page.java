@@ -24,7 +24,7 @@ final class Page {
   static final int VALUE_BITS = 20;
   static final int MAX_VALUE_BYTES = (1 << VALUE_BITS) - 1;
 
-  /** What {@link #get} answers if the page has been evicted. */
+  /** Stands for a value if the page has been evicted. */
   static final byte[] GONE = new byte[0];
 
   /** This object, the headers of its arrays, and its places in the directory and in a list. */
@@ -107,6 +107,11 @@ final class Page {
     if (to - from > maxLength) {
       throw WouldBlock.INSTANCE;
     }
+    return value(memory, from, to);
+  }
+
+  /** A copy of a stretch of its values, or {@link #GONE}. */
+  byte[] value(Frames memory, int from, int to) {
     byte[] value = new byte[to - from];
     memory.read(frames, valuesAt() + from, value, value.length);
     return isIntact() ? value : GONE;

@@ -9,8 +9,8 @@ import io.tapdb.engine.store.cache.CachePolicy.Access;
 import io.tapdb.engine.store.cache.CachePolicy.Action;
 
 /**
- * A scan of the stable store that goes through its range in parts. A part is a page, of which it
- * takes a copy, or a gap between pages, which it reads from the store.
+ * A scan of the stable store that goes through its range in parts. A part is a page, whose keys it
+ * copies, or a gap between pages, which it reads from the store.
  */
 final class PagedScan implements EntryCursor {
   private final PageCache cache;
@@ -31,6 +31,12 @@ final class PagedScan implements EntryCursor {
   /** The range of the page in the run, or null. */
   private KeyRange copied;
 
+  /** That page, if the run lacks its values; else null. */
+  private Page withValues;
+
+  /** The present value; null if it is in the run. */
+  private byte[] value;
+
   /** The entries of the run that are left in the part, and the present one. */
   private int from;
 
@@ -44,7 +50,6 @@ final class PagedScan implements EntryCursor {
   private boolean storedIsLong;
   private boolean inStore;
   private byte[] storedKey;
-  private byte[] storedValue;
 
   /** What has been read from the store since the policy was asked. */
   private int storedBytes;
@@ -69,20 +74,32 @@ final class PagedScan implements EntryCursor {
       if (part == null) {
         enter(Access.SEEK);
       } else if (!inStore && from < to) {
-        at = reverse ? --to : from++;
-        return true;
+        if (nextInPage()) {
+          return true;
+        }
       } else if (inStore && storedBytes >= CachePolicy.fillBytes(table)) {
         reconsider();
       } else if (inStore && stored.next()) {
         storedKey = stored.key();
-        storedValue = stored.value();
-        storedBytes += storedKey.length + storedValue.length;
+        value = stored.value();
+        storedBytes += storedKey.length + value.length;
         return true;
       } else if (moveTo(reverse ? part.low() : part.high())) {
         enter(cache.scanAccess(source, table));
       }
     }
     return false;
+  }
+
+  /** False if the page has been evicted; the scan then enters the same position again. */
+  private boolean nextInPage() {
+    at = reverse ? --to : from++;
+    value = withValues == null ? null : run.valueIn(withValues, cache.pages.frames, at);
+    if (value == Page.GONE) {
+      copied = null;
+      moveTo(reverse ? Keys.after(run.key(at)) : run.key(at));
+    }
+    return value != Page.GONE;
   }
 
   /** Leaves out all before a bound; false if nothing is left. */
@@ -117,13 +134,21 @@ final class PagedScan implements EntryCursor {
       } else {
         cache.pages.touch(page);
         pagesRead++;
-        copied = run.read(page, cache.pages.frames) ? new KeyRange(page.low, page.high) : null;
+        copy(page);
       }
     }
     part = copied;
     inStore = false;
     from = run.ceiling(rest.low());
     to = run.ceiling(rest.high());
+  }
+
+  /** The values of a large page stay in its frames, so that each is copied only once. */
+  private void copy(Page page) {
+    withValues = page.frames.length > 1 ? page : null;
+    Frames frames = cache.pages.frames;
+    boolean intact = withValues == null ? run.read(page, frames) : run.readKeys(page, frames);
+    copied = intact ? new KeyRange(page.low, page.high) : null;
   }
 
   private boolean load(KeyRange gap, Action action, Access access) {
@@ -134,6 +159,7 @@ final class PagedScan implements EntryCursor {
       loader = new PageLoader(cache.pages, source, table, run, isLong(access));
     }
     copied = null;
+    withValues = null;
     copied = loader.load(gap, position(), reverse, action);
     if (access == Access.SEEK) {
       closeLoader();
@@ -192,7 +218,7 @@ final class PagedScan implements EntryCursor {
 
   @Override
   public byte[] value() {
-    return inStore ? storedValue : run.value(at);
+    return value != null ? value : run.value(at);
   }
 
   @Override

@@ -128,8 +128,16 @@ final class Run {
 
   /** Becomes a copy of a page; false if that has been evicted, which leaves nothing of use. */
   boolean read(Page page, Frames memory) {
-    count = page.count;
+    readKeys(page, memory);
     reserve(count, page.keyBytes, page.valueBytes);
+    memory.read(page.frames, page.valuesAt(), values, page.valueBytes);
+    return page.isIntact();
+  }
+
+  /** Like {@link #read}, but leaves the values for {@link #valueIn} to copy one by one. */
+  boolean readKeys(Page page, Frames memory) {
+    count = page.count;
+    reserve(count, page.keyBytes, 0);
     ByteBuffer slab = memory.slab(page.frames[0]);
     int start = memory.offset(page.frames[0]);
     for (int i = 0; i < count; i++) {
@@ -138,8 +146,12 @@ final class Run {
       valueAt[i + 1] = slot & Page.MAX_VALUE_BYTES;
     }
     memory.read(page.frames, count * Page.SLOT_BYTES, keys, page.keyBytes);
-    memory.read(page.frames, page.valuesAt(), values, page.valueBytes);
     return page.isIntact();
+  }
+
+  /** A value of the page whose keys it has, or {@link Page#GONE}. */
+  byte[] valueIn(Page page, Frames memory, int index) {
+    return page.value(memory, valueAt[index], valueAt[index + 1]);
   }
 
   /** Fills the frames of a page that was made for the first entries. */

@@ -70,7 +70,7 @@ class CachedReadsTest {
               open.add(new Open(table, scene.store.open(), new TreeMap<>(scene.now(table))));
           case 6 -> scene.scan(table, random.nextBoolean());
           case 7, 8 -> lookUp(recent(open, random), random);
-          default -> scan(recent(open, random), random);
+          default -> scan(cache, recent(open, random), random);
         }
       }
       open.forEach(each -> each.snapshot().close());
@@ -105,8 +105,8 @@ class CachedReadsTest {
     }
   }
 
-  /** Steps, seeks in both directions, and perhaps stops early. */
-  private static void scan(Open open, RandomGenerator random) {
+  /** Steps, seeks in both directions, loses its page, and perhaps stops early. */
+  private static void scan(PageCache cache, Open open, RandomGenerator random) {
     int table = open.table();
     int least = random.nextInt(4) == 0 ? 0 : random.nextInt(KEYS);
     int end = random.nextInt(4) == 0 ? 2 * KEYS : least + random.nextInt(1500);
@@ -120,6 +120,9 @@ class CachedReadsTest {
     int high = end;
     try (EntryCursor cursor = open.snapshot().scanAndCache(table, range, reverse)) {
       for (int step = 0; step < steps; step++) {
+        if (random.nextInt(500) == 0) {
+          cache.clear();
+        }
         NavigableMap<Integer, byte[]> rest = open.state().subMap(low, true, high, false);
         Map.Entry<Integer, byte[]> next = reverse ? rest.lastEntry() : rest.firstEntry();
         assertThat(cursor.next()).isEqualTo(next != null);
