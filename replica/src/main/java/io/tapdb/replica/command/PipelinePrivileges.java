@@ -102,7 +102,6 @@ public final class PipelinePrivileges {
         request.need(Action.FIND, scope);
         request.need(Action.CHANGE_STREAM, scope);
       }
-      case "$listSearchIndexes" -> request.need(Action.LIST_SEARCH_INDEXES, source);
       default -> {
         if (ReportStage.isOne(name)) {
           report(source, name, argument);
@@ -115,6 +114,7 @@ public final class PipelinePrivileges {
     switch (ReportStage.named(name)) {
       case COLL_STATS -> request.need(Action.COLL_STATS, source);
       case INDEX_STATS -> request.need(Action.INDEX_STATS, source);
+      case SEARCH_INDEXES -> request.need(Action.LIST_SEARCH_INDEXES, source);
       case PLAN_CACHE_STATS -> request.need(Action.PLAN_CACHE_READ, source);
       case CLUSTER_CATALOG ->
           request.need(Action.LIST_COLLECTIONS, Resource.database(source.database()));

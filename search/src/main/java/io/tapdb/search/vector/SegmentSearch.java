@@ -57,7 +57,7 @@ final class SegmentSearch {
     this.target = field.comparable(vector);
     this.reader = reader;
     this.meter = meter;
-    this.comparison = 1 + field.dimensions() / 16;
+    this.comparison = 1L + field.dimensions() / 16;
   }
 
   /**

@@ -87,7 +87,7 @@ class ResultsTest {
     List<Integer> expected =
         IntStream.rangeClosed(1, records)
             .boxed()
-            .sorted(Comparator.comparing(id -> id % 7))
+            .sorted(Comparator.comparingInt(id -> id % 7))
             .toList();
     for (long wanted : new long[] {0, 1, 10, records, Long.MAX_VALUE}) {
       index.wanted = wanted;

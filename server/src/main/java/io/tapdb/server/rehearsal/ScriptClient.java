@@ -55,8 +55,9 @@ final class ScriptClient implements Closeable {
   void greet() throws IOException {
     byte[] namespace = "admin.$cmd\0".getBytes(StandardCharsets.US_ASCII);
     int length = BEFORE_SECTIONS + namespace.length + 2 * Integer.BYTES + HELLO.length();
-    ByteBuffer message = begin(length, OP_QUERY).put(namespace).putInt(0).putInt(-1);
-    socket.getOutputStream().write(message.put(HELLO.toByteArray()).array());
+    byte[] bytes = new byte[length];
+    begin(bytes, OP_QUERY).put(namespace).putInt(0).putInt(-1).put(HELLO.toByteArray());
+    socket.getOutputStream().write(bytes);
     read();
   }
 
@@ -86,13 +87,13 @@ final class ScriptClient implements Closeable {
       sequence += each.length();
     }
     int length = BEFORE_BODY + body.length() + (documents.isEmpty() ? 0 : 1 + sequence);
-    ByteBuffer message = begin(length, OP_MSG).put((byte) 0);
+    last = new byte[length];
+    ByteBuffer message = begin(last, OP_MSG).put((byte) 0);
     message.put(body.bytes(), body.offset(), body.length());
     if (!documents.isEmpty()) {
       message.put((byte) 1).putInt(sequence).put(name);
       documents.forEach(each -> message.put(each.bytes(), each.offset(), each.length()));
     }
-    last = message.array();
     socket.getOutputStream().write(last);
   }
 
@@ -124,9 +125,9 @@ final class ScriptClient implements Closeable {
     return message;
   }
 
-  private ByteBuffer begin(int length, int opCode) {
-    ByteBuffer message = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-    return message.putInt(length).putInt(++messages).putInt(0).putInt(opCode).putInt(0);
+  private ByteBuffer begin(byte[] bytes, int opCode) {
+    ByteBuffer message = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    return message.putInt(bytes.length).putInt(++messages).putInt(0).putInt(opCode).putInt(0);
   }
 
   @Override

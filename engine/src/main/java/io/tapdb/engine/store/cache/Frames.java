@@ -9,8 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
  * The memory of a cache: numbered pieces of one size, so that it never fragments.
  *
  * <p>It grows in slabs as frames are needed, and never gives one back. So a reader whose page is
- * evicted meanwhile reads wrong bytes, but never a wrong address. Any thread may read; the lock of
- * {@link Pages} guards the rest.
+ * evicted meanwhile reads wrong bytes, but never a wrong address. Thread-safe.
  */
 final class Frames {
   static final int BYTES = 4096;
@@ -50,7 +49,7 @@ final class Frames {
   }
 
   /** Takes so many of the available frames; null if the JVM has no memory for them. */
-  int[] take(int count) {
+  synchronized int[] take(int count) {
     int end = used + Math.max(count, freeCount);
     for (int slab = (used + freeCount) >>> slabShift; (long) slab << slabShift < end; slab++) {
       if (slabs[slab] == null && !grow(slab)) {
@@ -61,7 +60,7 @@ final class Frames {
     for (int i = 0; i < count; i++) {
       frames[i] = freeCount > 0 ? free[--freeCount] : used + i;
     }
-    used = used + count;
+    used += count;
     return frames;
   }
 
@@ -79,14 +78,14 @@ final class Frames {
     }
   }
 
-  void giveBack(int[] frames) {
+  synchronized void giveBack(int[] frames) {
     if (freeCount + frames.length > free.length) {
       free = Arrays.copyOf(free, 2 * (freeCount + frames.length));
     }
     for (int i = frames.length - 1; i >= 0; i--) {
       free[freeCount++] = frames[i];
     }
-    used = used - frames.length;
+    used -= frames.length;
   }
 
   ByteBuffer slab(int frame) {

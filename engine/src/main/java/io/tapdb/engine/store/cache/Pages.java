@@ -100,7 +100,7 @@ final class Pages {
       page.lastUse = lastUse;
       page.position = all.size();
       all.add(page);
-      heapBytes = heapBytes + page.heapBytes();
+      heapBytes += page.heapBytes();
       tables.put(table, of(table).with(page));
     }
   }
@@ -135,10 +135,10 @@ final class Pages {
     List.copyOf(tables.keySet()).forEach(this::drop);
   }
 
-  private void release(Page page) {
+  private synchronized void release(Page page) {
     page.evict();
     frames.giveBack(page.frames);
-    heapBytes = heapBytes - page.heapBytes();
+    heapBytes -= page.heapBytes();
     Page last = all.removeLast();
     if (last != page) {
       last.position = page.position;
