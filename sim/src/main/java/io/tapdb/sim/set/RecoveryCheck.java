@@ -14,7 +14,9 @@ import io.tapdb.sim.net.NetworkFaultRates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The end of a run: all faults are healed, and within a bound that follows from the settings there
@@ -40,6 +42,7 @@ final class RecoveryCheck {
   private final SetSimulation simulation;
   private final SimSet set;
   private Doc reply;
+  private final Set<SimMember> toWipe = new HashSet<>();
   private boolean answered;
 
   RecoveryCheck(SetSimulation simulation, SimSet set) {
@@ -91,12 +94,16 @@ final class RecoveryCheck {
       // damage has to heal without an operator
       if (stale && set.othersHoldAll(host) && set.injector.isSound(host)) {
         host.kill();
-        set.timeline.afterMillis(EMPTY_AFTER_MILLIS, set.operator.run(), () -> wipe(host));
+        // a second wipe would meet a member that the first has healed
+        if (toWipe.add(host)) {
+          set.timeline.afterMillis(EMPTY_AFTER_MILLIS, set.operator.run(), () -> wipe(host));
+        }
       }
     }
   }
 
   private void wipe(SimMember host) {
+    toWipe.remove(host);
     try {
       if (host.isRunning()) {
         host.kill();
@@ -243,7 +250,7 @@ final class RecoveryCheck {
         continue;
       }
       Doc hash = ask(host, "{dbHash: 1, $readPreference: {mode: 'secondaryPreferred'}}");
-      String text = hash.get("collections").toString();
+      String text = (hash.has("collections") ? hash.get("collections") : hash).toString();
       if (first == null) {
         first = text;
       } else if (!first.equals(text)) {
