@@ -16,6 +16,9 @@ public final class FieldPath {
   private final String[] parts;
   private final int from;
 
+  /** Made when they are first wanted, for all who walk this path. */
+  private volatile FieldName[] names;
+
   private FieldPath(String text, String[] parts, int from) {
     this.text = text;
     this.parts = parts;
@@ -38,6 +41,17 @@ public final class FieldPath {
     }
     parts[dots] = path.substring(start);
     return parts;
+  }
+
+  /** A {@link #part}, prepared to be looked up in many documents. */
+  public FieldName name(int index) {
+    FieldName[] known = names;
+    if (known == null) {
+      known = new FieldName[size()];
+      Arrays.setAll(known, i -> new FieldName(part(i)));
+      names = known;
+    }
+    return known[index];
   }
 
   /** The whole path, even if this is a {@link #rest}. */

@@ -4,7 +4,6 @@ package io.tapdb.document.filter;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
-import io.tapdb.document.bson.FieldName;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 
@@ -24,18 +23,17 @@ import io.tapdb.document.bson.Value;
  * </ul>
  */
 final class PathWalk {
-  private final FieldName[] names;
+  private final FieldPath path;
   private final WorkMeter meter;
   private final int[] indexes;
   private final int last;
 
   PathWalk(FieldPath path, WorkMeter meter) {
     this.meter = meter;
-    this.names = new FieldName[path.size()];
+    this.path = path;
     this.last = path.size() - 1;
     this.indexes = new int[path.size()];
     for (int i = 0; i <= last; i++) {
-      names[i] = new FieldName(path.part(i));
       indexes[i] = FieldPath.arrayIndex(path.part(i));
     }
   }
@@ -46,7 +44,7 @@ final class PathWalk {
   }
 
   private boolean document(Doc document, int part, ValueMatcher test, ArrayPosition position) {
-    Value value = meter.field(document, names[part]);
+    Value value = meter.field(document, path.name(part));
     if (part == last) {
       if (value.isDocument()) {
         meter.pass(value.length());
