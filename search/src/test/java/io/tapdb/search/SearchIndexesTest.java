@@ -266,6 +266,10 @@ class SearchIndexesTest {
       assertThat(engine.count("rebuilds")).isEqualTo(i + 1L);
       assertThat(engine.found("tea")).hasSize(MANY);
     }
+    test.engine().search().stop();
+    assertThat(test.engine().search().scrubAfter(""))
+        .as("a scrub that would delay a stop")
+        .isEmpty();
   }
 
   private static void flipABit(Directory files, String name) throws IOException {

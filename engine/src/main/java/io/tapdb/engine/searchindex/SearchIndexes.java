@@ -180,14 +180,25 @@ public final class SearchIndexes implements AutoCloseable {
   /** An index whose files were compared with their checksums, and their size. */
   public record Scrubbed(String name, long bytes) {}
 
-  /** Checks the files of the next index after that name, and has it built again at a flaw. */
+  /**
+   * Checks the files of the next index after that name, and has it built again at a flaw.
+   *
+   * @return empty after the last index, and once the data are being closed
+   */
   public Optional<Scrubbed> scrubAfter(String name) {
     LocalIndex next = indexes.after(name);
     if (next == null) {
       return Optional.empty();
     }
     long bytes = next.status().diskBytes();
-    var unused = next.verify(Operation.UNSTOPPABLE);
+    try {
+      var unused = next.verify(this::checkRunning);
+    } catch (TapdbException ended) {
+      if (stopped) {
+        return Optional.empty();
+      }
+      throw ended;
+    }
     return Optional.of(new Scrubbed(next.subject().name(), bytes));
   }
 
