@@ -136,7 +136,8 @@ public final class WorkMeter {
       if (seen == FEW_FIELDS
           && document.bytes().length <= WalkedFields.MAX_BYTES
           && operation != null) {
-        return walkedField(document, prepared == null ? new FieldName(name) : prepared);
+        int searched = field.elementStart() - document.offset();
+        return walkedField(document, searched, prepared == null ? new FieldName(name) : prepared);
       }
       Value indexed = seen == FIRST_FIELDS ? indexed(document, name) : null;
       if (indexed != null) {
@@ -150,11 +151,11 @@ public final class WorkMeter {
     return Value.MISSING;
   }
 
-  private Value walkedField(Doc document, FieldName name) {
+  private Value walkedField(Doc document, int searched, FieldName name) {
     pass(document.length());
     WalkedFields known = walked.getAndSet(null);
     known = known == null ? new WalkedFields() : known;
-    Value found = known.find(document, name);
+    Value found = known.find(document, searched, name);
     walked.setRelease(known);
     return found;
   }

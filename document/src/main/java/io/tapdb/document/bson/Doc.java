@@ -71,7 +71,7 @@ public sealed class Doc permits AnnotatedDoc, OptionsDoc, PatchedDoc {
 
   /** The same, but faster for a name that is used often. */
   public Value get(FieldName name) {
-    return name.valueIn(this);
+    return name.valueIn(this, Integer.BYTES);
   }
 
   public boolean has(String name) {

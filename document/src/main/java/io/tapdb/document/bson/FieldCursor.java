@@ -9,6 +9,15 @@ import java.util.Arrays;
  * is requested.
  */
 public final class FieldCursor {
+  /** The size of a value by its type; negative if it varies. */
+  private static final byte[] FIXED_SIZES = new byte[256];
+
+  static {
+    for (int type = 0; type < FIXED_SIZES.length; type++) {
+      FIXED_SIZES[type] = fixedSize((byte) type);
+    }
+  }
+
   private final byte[] bytes;
   private final int end;
   private int nameStart;
@@ -18,9 +27,12 @@ public final class FieldCursor {
   private byte type;
 
   FieldCursor(Doc doc) {
-    this.bytes = doc.bytes();
-    this.end = doc.offset() + doc.length() - 1;
-    this.valueEnd = doc.offset() + 4;
+    this(doc, 4);
+  }
+
+  /** A cursor before the field that begins so many bytes into the document. */
+  FieldCursor(Doc doc, int skipped) {
+    this(doc.bytes(), doc.offset() + doc.length() - 1, doc.offset() + skipped);
   }
 
   private FieldCursor(byte[] bytes, int end, int elementStart) {
@@ -136,6 +148,17 @@ public final class FieldCursor {
 
   /** The payload size of a value of this type that starts at the offset. */
   public static int sizeOf(byte type, byte[] bytes, int offset) {
+    // short enough to be inlined into every walk, and without a jump that depends on the type
+    int fixed = FIXED_SIZES[type & 0xff];
+    if (fixed >= 0) {
+      return fixed;
+    }
+    return type == BsonTypes.STRING
+        ? 4 + LittleEndian.getInt(bytes, offset)
+        : otherSize(type, bytes, offset);
+  }
+
+  private static byte fixedSize(byte type) {
     return switch (type) {
       case BsonTypes.DOUBLE, BsonTypes.DATE, BsonTypes.INT64, BsonTypes.TIMESTAMP -> 8;
       case BsonTypes.INT32 -> 4;
@@ -143,8 +166,13 @@ public final class FieldCursor {
       case BsonTypes.OBJECT_ID -> 12;
       case BsonTypes.DECIMAL128 -> 16;
       case BsonTypes.NULL, BsonTypes.UNDEFINED, BsonTypes.MIN_KEY, BsonTypes.MAX_KEY -> 0;
-      case BsonTypes.STRING, BsonTypes.SYMBOL, BsonTypes.CODE ->
-          4 + LittleEndian.getInt(bytes, offset);
+      default -> -1;
+    };
+  }
+
+  private static int otherSize(byte type, byte[] bytes, int offset) {
+    return switch (type) {
+      case BsonTypes.SYMBOL, BsonTypes.CODE -> 4 + LittleEndian.getInt(bytes, offset);
       case BsonTypes.DOCUMENT, BsonTypes.ARRAY, BsonTypes.CODE_WITH_SCOPE ->
           LittleEndian.getInt(bytes, offset);
       case BsonTypes.BINARY -> 5 + LittleEndian.getInt(bytes, offset);

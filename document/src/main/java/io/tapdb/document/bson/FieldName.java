@@ -53,8 +53,9 @@ public final class FieldName {
     return length == 0 ? 0 : (bytes[from] << 16) + (bytes[from + length - 1] << 8) + length;
   }
 
-  Value valueIn(Doc document) {
-    FieldCursor field = document.fields();
+  /** Its value among the fields that follow so many bytes of a document. */
+  Value valueIn(Doc document, int skipped) {
+    FieldCursor field = new FieldCursor(document, skipped);
     while (field.next()) {
       if (isOf(field)) {
         return field.value();

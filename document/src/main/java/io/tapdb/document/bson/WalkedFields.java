@@ -24,19 +24,23 @@ public final class WalkedFields {
   /** Notes slow a pass down, so the first lookup makes them only if the last document had more. */
   private boolean isAskedAgain = true;
 
-  /** The same as {@link Doc#get(FieldName)}. */
-  public Value find(Doc document, FieldName name) {
+  /**
+   * The same as {@link Doc#get(FieldName)}, for a caller that has searched the first fields itself.
+   *
+   * @param skipped where the others begin in the document; the same for all lookups in it
+   */
+  public Value find(Doc document, int skipped, FieldName name) {
     boolean isNew = document.bytes() != bytes || document.offset() != offset;
     if (isNew) {
       bytes = document.bytes();
       offset = document.offset();
-      field = document.fields();
+      field = new FieldCursor(document, skipped);
       noted = 0;
     }
     boolean notes = isAskedAgain || !isNew;
     isAskedAgain = !isNew;
     if (!notes) {
-      return name.valueIn(document);
+      return name.valueIn(document, skipped);
     }
     Value known = amongNoted(name);
     return known != null ? known : walkOn(name);

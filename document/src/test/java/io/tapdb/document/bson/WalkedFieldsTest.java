@@ -37,7 +37,7 @@ class WalkedFieldsTest {
             Doc document = documents.get(random.nextInt(documents.size()));
             for (int asked = random.nextInt(6); asked > 0; asked--) {
               String name = name(random);
-              assertThat(walked.find(document, new FieldName(name)).toString())
+              assertThat(walked.find(document, 4, new FieldName(name)).toString())
                   .isEqualTo(document.get(name).toString());
             }
           }
@@ -53,10 +53,15 @@ class WalkedFieldsTest {
     Doc document = writer.build();
     WalkedFields walked = new WalkedFields();
 
+    FieldCursor first = document.fields();
+    first.next();
+    int skipped = first.elementEnd() - document.offset();
+
     for (int wanted : new int[] {120, 50, 190, 120, 189}) {
-      assertThat(walked.find(document, new FieldName("field" + wanted)).int32()).isEqualTo(wanted);
+      assertThat(walked.find(document, skipped, new FieldName("field" + wanted)).int32())
+          .isEqualTo(wanted);
     }
 
-    assertThat(walked.noted()).isEqualTo(190);
+    assertThat(walked.noted()).isEqualTo(189);
   }
 }
