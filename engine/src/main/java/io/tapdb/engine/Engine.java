@@ -12,12 +12,12 @@ import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.MemoryTables;
-import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.VersionStore;
+import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.IndexFilling;
@@ -44,6 +44,7 @@ public final class Engine implements AutoCloseable {
   /** Budgets for local data. Local writes are flushed immediately or soon, so little is needed. */
   static final StoreSettings LOCAL_STORE = new StoreSettings(1 << 20, 4 << 20, 64 << 20, 0, 0);
 
+  private static final long LOCAL_CACHE_BYTES = 256 << 10;
   private static final long LOCAL_TERM = 0;
 
   private final EnginePorts ports;
@@ -114,7 +115,8 @@ public final class Engine implements AutoCloseable {
     DataSet replicated = dataSet(store, ports.journal(), settings, ports);
     replicated.clearUnfinishedIndexes();
     VersionStore localStore =
-        new VersionStore(ports.localStore(), noScratch(), RecordCache.NONE, LOCAL_STORE);
+        new VersionStore(
+            ports.localStore(), noScratch(), PageCache.onHeap(LOCAL_CACHE_BYTES), LOCAL_STORE);
     LocalJournal localJournal = new LocalJournal(localStore, ports.clock());
     DataSet local = dataSet(localStore, localJournal, settings, ports);
     local.clearUnfinishedIndexes();

@@ -60,7 +60,8 @@ public final class StoredDocuments {
     if (entry == null) {
       return 0;
     }
-    try (EntryCursor records = view.snapshot().scan(entry.recordTable(), KeyRange.ALL, true)) {
+    try (EntryCursor records =
+        view.snapshot().scanAndCache(entry.recordTable(), KeyRange.ALL, true)) {
       return records.next() ? Tables.recordId(records.key()) : 0;
     }
   }

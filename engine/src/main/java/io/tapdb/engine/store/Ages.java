@@ -86,7 +86,7 @@ public final class Ages implements AutoCloseable {
       return lastMark;
     }
     // the totals may include records that are newer than the snapshot
-    try (EntryCursor newest = snapshot.scan(recordTable, KeyRange.ALL, true)) {
+    try (EntryCursor newest = snapshot.scanAndCache(recordTable, KeyRange.ALL, true)) {
       return newest.next() ? Tables.recordId(newest.key()) + 1 : 1;
     }
   }

@@ -2,16 +2,25 @@
 package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
-/** The stable store of one view, read through the {@link RecordCache}. Used by one thread. */
+/**
+ * The stable store of one view, read through the {@link RecordCache}. Used by one thread, and by
+ * the prefetchers of its scans.
+ */
 final class CachedBase implements RecordCache.Source {
-  /** A reader that must not wait takes only so many values from the store's own cache. */
+  /** A reader that must not wait takes only so many values from the memory engine. */
   private static final int MAX_WITHOUT_WAITING = 128;
 
   private final VersionStore store;
   private final View view;
   private boolean memoryOnly;
   private int readWithoutWaiting;
+
+  /** Cached records are read too fast to be worth a second thread. */
+  private boolean hasScannedFiles;
 
   /** Of the time series collection that was read last. */
   private SeriesRecords measurements;
@@ -53,11 +62,32 @@ final class CachedBase implements RecordCache.Source {
     return Tables.isSeriesRecords(table) ? measurement(table, key) : read(table, key);
   }
 
-  /** Iterates over a range of a table; see {@link RecordCache#scan}. */
-  EntryCursor scan(int table, KeyRange range, boolean reverse, long upTo) {
-    return isCacheable(table)
-        ? store.cache().scan(this, table, range, reverse, upTo)
-        : read(table, range, reverse, false);
+  /** Iterates over a range of a table through that cache; see {@link RecordCache#scan}. */
+  EntryCursor scan(RecordCache cache, int table, KeyRange range, boolean reverse, long upTo) {
+    if (!isCacheable(table)) {
+      return read(table, range, reverse);
+    }
+    EntryCursor own = cache.scan(this, table, range, reverse, upTo);
+    CollectionTotals totals = totals(table);
+    if (reverse || totals.bytes() < PrefetchingScan.STRETCH_BYTES) {
+      return own;
+    }
+    // a query closes its snapshot before its cursors, so a prefetcher has to hold the view itself
+    BiConsumer<KeyRange, Consumer<EntryCursor>> lender =
+        (part, reader) -> {
+          if (view.acquire()) {
+            try (EntryCursor lent = cache.scan(this, table, part, false, upTo)) {
+              reader.accept(lent);
+            } finally {
+              view.release();
+            }
+          }
+        };
+    return new PrefetchingScan(own, range, totals, this::prefetcher, lender);
+  }
+
+  private Optional<PrefetchingScan.Prefetcher> prefetcher() {
+    return hasScannedFiles ? view.base().prefetcher() : Optional.empty();
   }
 
   private byte[] measurement(int table, byte[] key) {
@@ -103,15 +133,18 @@ final class CachedBase implements RecordCache.Source {
   }
 
   @Override
-  public EntryCursor read(int table, KeyRange range, boolean reverse, boolean isLong) {
+  public EntryCursor read(int table, KeyRange range, boolean reverse) {
     if (Tables.isSeriesRecords(table)) {
       return new SeriesRecords(view.base(), table).scan(range, reverse);
     }
     if (memoryOnly) {
       return view.base().scanFromMemory(table, range, reverse);
     }
-    return isLong && !reverse
-        ? view.base().scanOnce(table, range)
-        : view.base().scan(table, range, reverse);
+    if (reverse || Tables.kind(table) != Tables.RECORDS) {
+      return view.base().scan(table, range, reverse);
+    }
+    // the block cache is small, and records that are read again get into pages
+    hasScannedFiles = true;
+    return view.base().scanOnce(table, range);
   }
 }

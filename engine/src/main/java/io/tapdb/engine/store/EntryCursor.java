@@ -20,7 +20,8 @@ public interface EntryCursor extends AutoCloseable {
 
   /**
    * Has {@link #next} call back now and then while it steps over removed entries. If the callback
-   * throws, the cursor can only be closed.
+   * throws, the cursor can only be closed. In a cursor of the stable store, the callback may ask
+   * for the {@link #key} that it will look at next.
    */
   default void whileSkipping(Runnable check) {}
 

@@ -2,9 +2,9 @@
 package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -22,7 +22,10 @@ import java.util.function.Supplier;
  * machine it just gets less help.
  */
 public final class PrefetchingScan implements EntryCursor {
-  /** A scan is long when it has read so many times the size of a stretch without a seek. */
+  /** A millisecond or two of reading, so that waking the thread costs little. */
+  public static final int STRETCH_BYTES = 1 << 20;
+
+  /** A scan is long when it has read the records of so many stretches without a seek. */
   private static final int LONG_STRETCHES = 4;
 
   /** What a record takes in a stretch, beside its value. */
@@ -35,30 +38,18 @@ public final class PrefetchingScan implements EntryCursor {
     void close();
   }
 
-  /**
-   * What the prefetcher of a scan needs.
-   *
-   * @param prefetchers has none while all are taken
-   * @param cursors lends a forward cursor over a range of the same state, unless that is closed
-   * @param stretchBytes the usual size of a stretch; a scan holds two, each at most twice as large
-   */
-  public record Prefetch(
-      Supplier<Optional<Prefetcher>> prefetchers,
-      BiConsumer<KeyRange, Consumer<EntryCursor>> cursors,
-      int stretchBytes) {}
-
   private final EntryCursor own;
-  private final Prefetch prefetch;
+  private final Supplier<Optional<Prefetcher>> prefetchers;
+  private final BiConsumer<KeyRange, Consumer<EntryCursor>> lender;
+
+  /** The number of ids in a stretch. A scan holds two, each of at most twice the usual size. */
+  private final long stretchIds;
 
   /** The first id after the range; ids with the highest bit set get no help. */
   private final long end;
 
   private Prefetcher prefetcher;
-
-  /** What it has read alone since {@link #firstId}. */
-  private long bytes;
-
-  private long firstId;
+  private long readAlone;
 
   /** With the prefetcher, and not reached yet; or null. */
   private Stretch ahead;
@@ -66,89 +57,71 @@ public final class PrefetchingScan implements EntryCursor {
   /** The stretch whose records it returns now, or null. */
   private Stretch reached;
 
-  private int returned;
   private byte[] key;
   private byte[] value;
 
-  /** Takes over a cursor over a range whose bounds are keys of records. */
-  public PrefetchingScan(EntryCursor own, KeyRange range, Prefetch prefetch) {
+  /**
+   * Takes over a cursor over a range of a collection, whose bounds are keys of records.
+   *
+   * @param prefetchers has none while all are taken
+   * @param lender lends a forward cursor over a range of the same state, unless that is closed
+   */
+  PrefetchingScan(
+      EntryCursor own,
+      KeyRange range,
+      CollectionTotals totals,
+      Supplier<Optional<Prefetcher>> prefetchers,
+      BiConsumer<KeyRange, Consumer<EntryCursor>> lender) {
     this.own = own;
-    this.prefetch = prefetch;
+    this.prefetchers = prefetchers;
+    this.lender = lender;
+    long size = totals.bytes() / Math.max(1, totals.records()) + RECORD_BYTES;
+    this.stretchIds = Math.max(1, STRETCH_BYTES / size);
     long high = range.high() == null ? -1 : Tables.recordId(range.high());
     this.end = high < 0 ? Long.MAX_VALUE : high;
   }
 
   @Override
   public boolean next() {
-    if (reached != null) {
-      if (nextOfStretch()) {
-        return true;
-      }
+    if (reached != null && reached.entries.isEmpty()) {
       own.seek(Tables.recordKey(reached.high));
       reached = null;
     }
-    if (!own.next()) {
+    if (reached == null && !nextOfOwn()) {
       dismissPrefetcher();
+      return false;
+    }
+    key = reached == null ? key : reached.entries.remove();
+    value = reached == null ? own.value() : reached.entries.remove();
+    return true;
+  }
+
+  /** At a stretch, it takes what the prefetcher has read so far, and asks for the next one. */
+  private boolean nextOfOwn() {
+    if (!own.next()) {
       return false;
     }
     key = own.key();
     long id = Tables.recordId(key);
-    if (ahead != null && Long.compareUnsigned(id, ahead.low) >= 0 && reachStretch()) {
-      return nextOfStretch();
-    }
-    value = own.value();
-    if (ahead == null) {
-      countAlone(id);
+    if (ahead == null && ++readAlone >= LONG_STRETCHES * stretchIds) {
+      askAfter(id + 1);
+    } else if (ahead != null && Long.compareUnsigned(id, ahead.low) >= 0) {
+      ahead.stop();
+      reached = ahead.entries.isEmpty() ? null : ahead;
+      askAfter(reached == null ? 0 : reached.high);
     }
     return true;
   }
 
-  private boolean nextOfStretch() {
-    if (returned == reached.keys.size()) {
-      return false;
-    }
-    key = reached.keys.get(returned);
-    value = reached.values.get(returned++);
-    return true;
-  }
-
-  /**
-   * Takes what the prefetcher has read so far, and asks for the next one; false if it has no
-   * records.
-   */
-  private boolean reachStretch() {
-    Stretch stretch = ahead;
+  /** The scan reads half a stretch before the next one, since it also has to process both. */
+  private void askAfter(long from) {
     ahead = null;
-    stretch.stop();
-    if (stretch.keys.isEmpty()) {
-      return false;
-    }
-    reached = stretch;
-    returned = 0;
-    askAfter(stretch.high, stretch.high - stretch.low, stretch.bytes);
-    return true;
-  }
-
-  private void countAlone(long id) {
-    firstId = bytes == 0 ? id : firstId;
-    bytes += value.length + RECORD_BYTES;
-    if (bytes >= (long) LONG_STRETCHES * prefetch.stretchBytes()) {
-      askAfter(id + 1, id + 1 - firstId, bytes);
-      bytes = 0;
-    }
-  }
-
-  /**
-   * Gives the prefetcher a stretch, guessing its size from so many ids that had so many bytes. The
-   * scan reads half as much before it, since it also has to process both.
-   */
-  private void askAfter(long from, long ids, long bytesOfIds) {
-    long length = (long) (ids * Math.min(2, (double) prefetch.stretchBytes() / bytesOfIds));
+    readAlone = 0;
     // it must end within the range, since the own cursor seeks there
-    if (from > 0 && length > 1 && length < (end - from) / 2) {
-      prefetcher = prefetcher == null ? prefetch.prefetchers().get().orElse(null) : prefetcher;
+    if (from > 0 && stretchIds > 1 && stretchIds < (end - from) / 2) {
+      prefetcher = prefetcher == null ? prefetchers.get().orElse(null) : prefetcher;
       if (prefetcher != null) {
-        ahead = new Stretch(from + length / 2, length);
+        ahead = new Stretch(from + stretchIds / 2);
         prefetcher.execute(ahead);
       }
     }
@@ -180,7 +153,7 @@ public final class PrefetchingScan implements EntryCursor {
     prefetcher = null;
     ahead = null;
     reached = null;
-    bytes = 0;
+    readAlone = 0;
   }
 
   @Override
@@ -197,27 +170,23 @@ public final class PrefetchingScan implements EntryCursor {
   /** All records from one id to before another; the scan uses it only after it has stopped it. */
   private final class Stretch implements Runnable {
     final long low;
-    final List<byte[]> keys = new ArrayList<>();
-    final List<byte[]> values = new ArrayList<>();
+
+    /** Keys and values in turn. */
+    final Queue<byte[]> entries = new ArrayDeque<>();
+
     long high;
-    long bytes;
-    private final long plannedHigh;
+    private long bytes;
     private volatile boolean isStopped;
 
-    Stretch(long low, long length) {
+    Stretch(long low) {
       this.low = low;
-      this.high = low;
-      this.plannedHigh = low + length;
     }
 
     @Override
     public void run() {
-      if (isStopped) {
-        return;
-      }
-      KeyRange range = new KeyRange(Tables.recordKey(low), Tables.recordKey(plannedHigh));
+      KeyRange range = new KeyRange(Tables.recordKey(low), Tables.recordKey(low + stretchIds));
       try {
-        prefetch.cursors().accept(range, this::addAll);
+        lender.accept(range, this::addAll);
       } catch (RuntimeException leftToTheScan) {
         // it ends after its last record; the scan meets the same there, and can be interrupted
       }
@@ -225,27 +194,21 @@ public final class PrefetchingScan implements EntryCursor {
 
     private void addAll(EntryCursor records) {
       records.whileSkipping(WouldBlock.RAISE);
-      while (records.next()) {
-        if (!add(records.key(), records.value())) {
-          return;
-        }
+      boolean takesMore = !isStopped;
+      while (takesMore && records.next()) {
+        takesMore = add(records.key(), records.value());
       }
-      complete();
     }
 
     private synchronized boolean add(byte[] recordKey, byte[] record) {
-      if (isStopped || bytes + record.length + RECORD_BYTES > 2L * prefetch.stretchBytes()) {
+      bytes += record.length + RECORD_BYTES;
+      if (isStopped || bytes > 2L * STRETCH_BYTES) {
         return false;
       }
-      keys.add(recordKey);
-      values.add(record);
-      bytes += record.length + RECORD_BYTES;
+      entries.add(recordKey);
+      entries.add(record);
       high = Tables.recordId(recordKey) + 1;
       return true;
-    }
-
-    private synchronized void complete() {
-      high = isStopped ? high : plannedHigh;
     }
 
     /** Afterwards it does not change. */

@@ -28,12 +28,8 @@ public interface RecordCache {
     /** The value of the key, or null. */
     byte[] read(int table, byte[] key);
 
-    /**
-     * Iterates over a range of a table.
-     *
-     * @param isLong whether it is likely to pass many blocks of the files, and each only once
-     */
-    EntryCursor read(int table, KeyRange range, boolean reverse, boolean isLong);
+    /** Iterates over a range of a table. */
+    EntryCursor read(int table, KeyRange range, boolean reverse);
   }
 
   /** A cache that stores nothing. */
@@ -50,7 +46,7 @@ public interface RecordCache {
 
   /** Iterates over a range of a table, with the same freedom as {@link #get}. */
   default EntryCursor scan(Source source, int table, KeyRange range, boolean reverse, long upTo) {
-    return source.read(table, range, reverse, false);
+    return source.read(table, range, reverse);
   }
 
   /** Whether anything of a table is cached; waits for readers that are adding something. */

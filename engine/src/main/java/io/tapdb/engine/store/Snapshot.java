@@ -269,11 +269,8 @@ public final class Snapshot implements AutoCloseable {
     if (Tables.kind(table) == Tables.RECORDS) {
       records += totals(table).records();
     }
-    EntryCursor stored =
-        caches
-            ? base.scan(table, range, reverse, hiddenUpTo)
-            : base.read(table, range, reverse, base.totals(table).bytes() > stable().cacheBytes());
-    return merged(table, cursors, stored, reverse);
+    RecordCache cache = caches ? store.cache() : RecordCache.NONE;
+    return merged(table, cursors, base.scan(cache, table, range, reverse, hiddenUpTo), reverse);
   }
 
   private EntryCursor merged(

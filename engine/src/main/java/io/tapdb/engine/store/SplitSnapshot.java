@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 
@@ -74,8 +75,8 @@ record SplitSnapshot(
   }
 
   @Override
-  public long cacheBytes() {
-    return disk.cacheBytes();
+  public Optional<PrefetchingScan.Prefetcher> prefetcher() {
+    return disk.prefetcher();
   }
 
   @Override

@@ -4,6 +4,7 @@ package io.tapdb.engine.store;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
+import java.util.Optional;
 
 /** One state of the stable store; thread-safe until it is closed. */
 public interface StableSnapshot extends AutoCloseable {
@@ -47,9 +48,9 @@ public interface StableSnapshot extends AutoCloseable {
     throw WouldBlock.INSTANCE;
   }
 
-  /** How much the store caches of what it reads from disk. */
-  default long cacheBytes() {
-    return Long.MAX_VALUE;
+  /** A second thread for a long scan, if this store's are worth one and one is free. */
+  default Optional<PrefetchingScan.Prefetcher> prefetcher() {
+    return Optional.empty();
   }
 
   /** The longest key for which the store has memory at present; it takes longer ones too. */

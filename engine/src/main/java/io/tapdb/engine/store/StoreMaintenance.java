@@ -117,7 +117,7 @@ public final class StoreMaintenance {
 
   /**
    * Whether scans lose so much time to removed entries of the active memtable that it should be
-   * sealed and flushed: in the stable store they are jumped over.
+   * sealed and flushed: the pages of the cache do not have them.
    */
   public boolean isSlowedByRemovals() {
     if (longRuns.get() < RUNS_PER_FLUSH) {

@@ -18,7 +18,14 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class PrefetchingScanTest {
-  private static final int STRETCH_BYTES = 2000;
+  private static final int STRETCH_BYTES = PrefetchingScan.STRETCH_BYTES;
+  private static final int STRETCH_IDS = 20;
+
+  /** Tells the scan that so many records make a stretch. */
+  private static final CollectionTotals TOTALS =
+      new CollectionTotals(1, STRETCH_BYTES / STRETCH_IDS - 100, 0, 0, 0);
+
+  private static final byte[] LARGE = new byte[STRETCH_BYTES];
 
   private final NavigableMap<Long, byte[]> records = new TreeMap<>(Long::compareUnsigned);
 
@@ -107,9 +114,7 @@ class PrefetchingScanTest {
 
   private PrefetchingScan scan(KeyRange range) {
     return new PrefetchingScan(
-        new Stored(range, false),
-        range,
-        new PrefetchingScan.Prefetch(this::prefetcher, this::lend, STRETCH_BYTES));
+        new Stored(range, false), range, TOTALS, this::prefetcher, this::lend);
   }
 
   private void lend(KeyRange range, Consumer<EntryCursor> reader) {
@@ -146,7 +151,7 @@ class PrefetchingScanTest {
         random.nextBoolean() ? 0 : Long.MAX_VALUE - random.nextLong(1L << random.nextInt(1, 30));
     for (int i = 0; i < 3000; i++) {
       id += random.nextInt(100) == 0 ? random.nextLong(1, 1L << random.nextInt(1, 28)) : 1;
-      records.put(id, new byte[random.nextInt(random.nextInt(100) == 0 ? 3 * STRETCH_BYTES : 50)]);
+      records.put(id, random.nextInt(20) == 0 ? LARGE : new byte[random.nextInt(50)]);
     }
   }
 
@@ -192,7 +197,7 @@ class PrefetchingScanTest {
 
   @Test
   void aShortScanGetsNoPrefetcher() {
-    fillEvenly(3 * STRETCH_BYTES / 100);
+    fillEvenly(3 * STRETCH_IDS);
     readAll(new ArrayList<>());
     assertThat(readByPrefetcher).isZero();
   }

@@ -299,7 +299,8 @@ class VersionStoreTest {
     fill(store, 1, 3);
     try (Snapshot snapshot = store.open().memoryOnly()) {
       assertThat(snapshot.record(RECORDS, 1)).isNotNull();
-      assertThat(snapshot.record(RECORDS, 77)).isNull();
+      assertThat(snapshot.get(Tables.id(99, Tables.POINT), new byte[] {77})).isNull();
+      assertThatThrownBy(() -> snapshot.record(RECORDS, 77)).isInstanceOf(WouldBlock.class);
     }
     store.seal();
     store.maintenance().advanceStable(at(2));

@@ -10,21 +10,22 @@ import io.tapdb.engine.store.Tables;
  *
  * <pre>
  * access        | room is left | full; a page is idle | full of pages in use
- * --------------+--------------+----------------------+---------------------------
- * SEEK          | KEEP         | KEEP                 | KEEP 1 time in 32, or PASS
+ * --------------+--------------+----------------------+---------------------
+ * SEEK          | KEEP         | KEEP 1 time in 16    | KEEP 1 time in 16
  * SCAN          | KEEP         | KEEP                 | PASS
  * OVERSIZE_SCAN | KEEP_AS_IDLE | PASS                 | PASS
  * </pre>
  *
  * A page is idle if nobody has read it during as many misses as the cache has frames. So the cache
  * keeps a stable part of data that exceed it, a key in demand gets in soon, and a new working set
- * displaces an old one. The misses of an oversize scan do not count, so it displaces nothing.
+ * displaces an old one. The misses of an oversize scan do not count, so it displaces nothing. A
+ * scan that has stepped over hundreds of removed entries always keeps them, as an empty page.
  */
 final class CachePolicy {
   /** Time passes in epochs of misses; a page is idle after so many. */
   static final int IDLE_EPOCHS = 32;
 
-  private static final int SAMPLE = 32;
+  private static final int SAMPLE = 16;
 
   /** As large as a block of the store's files. */
   private static final int RECORD_PAGE_BYTES = 4 * Frames.BYTES;
@@ -35,9 +36,9 @@ final class CachePolicy {
   private static final int GAPS_TO_JUDGE = 8;
 
   enum Access {
-    /** A single key, or the place where a scan begins. */
+    /** A single key, or the place where a scan of an index begins. */
     SEEK,
-    /** A scan goes on for another page's worth. */
+    /** A scan of records, or one of an index that goes on for another page's worth. */
     SCAN,
     /** The same in a collection that is larger than the cache. */
     OVERSIZE_SCAN
@@ -63,7 +64,7 @@ final class CachePolicy {
   /** The table above, for the miss with that number. */
   static Action onMiss(Access access, Room room, long miss) {
     return switch (access) {
-      case SEEK -> room != Room.IN_USE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
+      case SEEK -> room == Room.FREE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
       case SCAN -> room != Room.IN_USE ? Action.KEEP : Action.PASS;
       case OVERSIZE_SCAN -> room == Room.FREE ? Action.KEEP_AS_IDLE : Action.PASS;
     };
@@ -74,7 +75,7 @@ final class CachePolicy {
     return totals.bytes() > totals.records() * (Page.MAX_VALUE_BYTES / 2);
   }
 
-  /** Whether a scan is faster if it reads on in the store than if it seeks there for each gap. */
+  /** Whether a scan should read on in the store, since a disk reads ahead only without seeks. */
   static boolean ignoresPages(int pages, int gaps) {
     return gaps >= GAPS_TO_JUDGE && 2 * gaps > pages;
   }

@@ -66,6 +66,10 @@ final class Page {
     this.firstHead = count == 0 ? 0 : Keys.head(run.key(0));
   }
 
+  KeyRange range() {
+    return new KeyRange(low, high);
+  }
+
   int heapBytes() {
     return OVERHEAD_BYTES + low.length + (high == null ? 0 : high.length) + 4 * frames.length;
   }
@@ -112,7 +116,7 @@ final class Page {
 
   /** A copy of a stretch of its values, or {@link #GONE}. */
   byte[] value(Frames memory, int from, int to) {
-    byte[] value = new byte[to - from];
+    byte[] value = from == to ? Keys.LEAST : new byte[to - from];
     memory.read(frames, valuesAt() + from, value, value.length);
     return isIntact() ? value : GONE;
   }

@@ -6,6 +6,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.RecordCache;
+import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.cache.CachePolicy.Access;
 import io.tapdb.engine.store.cache.CachePolicy.Action;
 import java.util.Map;
@@ -66,46 +67,33 @@ public final class PageCache implements RecordCache {
 
   private byte[] missed(Source source, int table, byte[] key, Directory directory) {
     // the store's filters tell at once that a new key is missing, so an insert need not wait
-    if (source.isMemoryOnly() && !(pages.hasRoom() && mayKeep(source, table))) {
+    if (source.isMemoryOnly() && Tables.kind(table) != Tables.RECORDS) {
       return source.read(table, key);
-    } else if (source.isMemoryOnly() && source.read(table, key) == null) {
-      return null;
     }
     Action action = onMiss(source, table, Access.SEEK);
-    if (action != Action.PASS) {
-      Run run = new Run();
-      try (PageLoader loader = new PageLoader(pages, source, table, run, false)) {
-        if (loader.load(directory.gapAt(key, false), key, false, action) != null) {
-          int index = run.ceiling(key);
-          return index < run.count() && run.compare(index, key) == 0 ? run.value(index) : null;
-        }
-        byte[] large = loader.leftOut(key);
-        if (large != null) {
-          return large;
-        }
+    byte[] value = source.read(table, key);
+    if (action != Action.PASS && (value == null || Run.takes(key, value))) {
+      try (PageLoader loader = new PageLoader(pages, source, table, new Run())) {
+        loader.load(directory.gapAt(key, false), key, false, action);
       }
     }
-    return source.read(table, key);
-  }
-
-  private boolean mayKeep(Source source, int table) {
-    return pages.frames.capacity() > 0
-        && source.isNewest()
-        && !CachePolicy.hasHugeRecords(source.totals(table));
+    return value;
   }
 
   /**
    * Asks the policy about a gap.
    *
-   * @throws WouldBlock if there is room for a page that this reader must not wait for
+   * @throws WouldBlock if the reader must not wait, and the gap is one that a page could fill
    */
   Action onMiss(Source source, int table, Access access) {
-    if (!mayKeep(source, table)) {
+    if (pages.frames.capacity() == 0
+        || !source.isNewest()
+        || CachePolicy.hasHugeRecords(source.totals(table))) {
       return Action.PASS;
-    } else if (source.isMemoryOnly() && pages.hasRoom()) {
+    } else if (source.isMemoryOnly()) {
       throw WouldBlock.INSTANCE;
     }
-    return source.isMemoryOnly() ? Action.PASS : pages.onMiss(access);
+    return pages.onMiss(access);
   }
 
   Access scanAccess(Source source, int table) {

@@ -11,15 +11,17 @@ import io.tapdb.engine.store.cache.CachePolicy.Action;
 
 /** Reads pages of one table from the stable store, and caches them. Belongs to one thread. */
 final class PageLoader implements AutoCloseable {
-  /** A cursor calls back after some hundred removed entries; a page is worth so many calls. */
+  /** A cursor calls back after some hundred removed entries; a page ends after so many calls. */
   private static final int MAX_SKIPS = 16;
 
   private final Pages pages;
   private final Source source;
   private final int table;
   private final Run run;
-  private final boolean isLong;
-  private int skips;
+  private int skipsLeft;
+
+  /** Where a cursor was ended among removed entries. */
+  private byte[] reached;
 
   /** Stays open for the following page; or null. */
   private EntryCursor stored;
@@ -31,13 +33,8 @@ final class PageLoader implements AutoCloseable {
 
   private byte[] value;
 
-  /**
-   * Reads the pages into that run.
-   *
-   * @param isLong whether many are likely to follow each other
-   */
-  PageLoader(Pages pages, Source source, int table, Run run, boolean isLong) {
-    this.isLong = isLong;
+  /** Reads the pages into that run. It can be used again after closing. */
+  PageLoader(Pages pages, Source source, int table, Run run) {
     this.pages = pages;
     this.source = source;
     this.table = table;
@@ -47,30 +44,50 @@ final class PageLoader implements AutoCloseable {
   /**
    * Reads the page at a position in a gap, as {@link Directory#at} means it.
    *
-   * @return its range; null if there can be none, because of long, removed or damaged entries
+   * @return its range; null for {@code PASS}, or if long or damaged entries allow none
    */
   KeyRange load(KeyRange gap, byte[] position, boolean reverse, Action action) {
-    if (position != null && position.length > Run.MAX_KEY_BYTES) {
+    if (action == Action.PASS || isLong(position)) {
       return null;
     }
     KeyRange range;
     try {
-      skips = 0;
+      skipsLeft = MAX_SKIPS;
       range = read(gap, position, reverse);
-    } catch (WouldBlock | DamagedDataException leftToTheReader) {
+    } catch (DamagedDataException leftToTheReader) {
       close();
       return null;
     }
     if (range == null || !Keys.has(range, position, reverse)) {
       return null;
     }
+    keep(range, run.count(), action);
+    return range;
+  }
+
+  /**
+   * Caches that a range has only removed entries, so that no other scan steps over them in the
+   * store. The reader of a queue would do so for every entry that it takes.
+   */
+  void keepEmpty(KeyRange range) {
+    byte[] high = range.high() == null ? null : range.high().clone();
+    if (!isLong(range.low()) && !isLong(high)) {
+      keep(new KeyRange(range.low().clone(), high), 0, Action.KEEP);
+    }
+  }
+
+  private static boolean isLong(byte[] bound) {
+    return bound != null && bound.length > Run.MAX_KEY_BYTES;
+  }
+
+  private void keep(KeyRange range, int entries, Action action) {
     synchronized (pages) {
       // a flush that has begun to refresh the cache would overlook the page
       if (source.isNewest()) {
-        pages.add(table, range, source.timestamp(), run, run.count(), pages.lastUse(action));
+        KeyRange whole = entries == 0 ? pages.joinEmpty(table, range, null) : range;
+        pages.add(table, whole, source.timestamp(), run, entries, pages.lastUse(action));
       }
     }
-    return range;
   }
 
   private KeyRange read(KeyRange gap, byte[] position, boolean reverse) {
@@ -103,11 +120,6 @@ final class PageLoader implements AutoCloseable {
     return key != null && Keys.compare(key, position) == 0;
   }
 
-  /** The value of a key that it has read but found too large for a page; otherwise null. */
-  byte[] leftOut(byte[] position) {
-    return isAt(position) ? value : null;
-  }
-
   private static byte[] firstOfPage(byte[] record, int entries) {
     long id = Tables.recordId(record);
     return Tables.recordKey(id - Long.remainderUnsigned(id, entries));
@@ -125,8 +137,9 @@ final class PageLoader implements AutoCloseable {
     int bytes = CachePolicy.fillBytes(table) / (whole ? 1 : 2);
     byte[] start = position == null ? null : position.clone();
     run.truncate(0);
-    try (EntryCursor before = source.read(table, new KeyRange(gap.low(), position), true, false)) {
-      before.whileSkipping(this::skipped);
+    try (EntryCursor before = source.read(table, new KeyRange(gap.low(), position), true)) {
+      skipsLeft = MAX_SKIPS / 2;
+      before.whileSkipping(() -> skipped(before));
       while (before.next()) {
         byte[] earlier = before.key();
         if (!adds(earlier, before.value(), bytes)) {
@@ -134,6 +147,8 @@ final class PageLoader implements AutoCloseable {
         }
         start = earlier;
       }
+    } catch (WouldBlock enough) {
+      return Keys.after(reached);
     }
     return gap.low();
   }
@@ -150,14 +165,20 @@ final class PageLoader implements AutoCloseable {
 
   private void open(byte[] start, byte[] end) {
     close();
-    stored = source.read(table, new KeyRange(start, end), false, isLong);
-    stored.whileSkipping(this::skipped);
+    stored = source.read(table, new KeyRange(start, end), false);
+    stored.whileSkipping(() -> skipped(stored));
+    skipsLeft = MAX_SKIPS;
     storedEnd = end;
     step();
   }
 
   private void step() {
-    key = stored.next() ? stored.key() : null;
+    try {
+      key = stored.next() ? stored.key() : null;
+    } catch (WouldBlock enough) {
+      key = null;
+      storedEnd = reached;
+    }
     value = key == null ? null : stored.value();
   }
 
@@ -166,14 +187,15 @@ final class PageLoader implements AutoCloseable {
     while (key != null && run.count() < entries && adds(key, value, bytes)) {
       step();
     }
-    if (key != null && key.length > Run.MAX_KEY_BYTES) {
+    if (isLong(key)) {
       return new KeyRange(start, run.count() == 0 ? start : Keys.after(run.key(run.count() - 1)));
     }
     return new KeyRange(start, key == null ? storedEnd : key);
   }
 
-  private void skipped() {
-    if (++skips > MAX_SKIPS) {
+  private void skipped(EntryCursor cursor) {
+    reached = cursor.key();
+    if (--skipsLeft < 0 && reached.length < Run.MAX_KEY_BYTES) {
       throw WouldBlock.INSTANCE;
     }
   }

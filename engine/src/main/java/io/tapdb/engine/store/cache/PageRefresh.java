@@ -109,28 +109,10 @@ final class PageRefresh {
       int entries = fitting(Math.min(maxBytes, after.pageBytes(after.count()) / 2));
       keep(entries, after.key(entries), true);
     }
-    byte[] end = after.count() == 0 ? joinEmptyPages(high) : high;
-    keep(after.count(), end, true);
-  }
-
-  /**
-   * Takes in the empty pages on both sides of an empty one, or the reader of a queue would pass one
-   * for every page that was ever consumed.
-   *
-   * @return the new high bound
-   */
-  private byte[] joinEmptyPages(byte[] high) {
-    Page earlier = pages.of(table).at(low, true);
-    if (earlier != null && earlier.count == 0) {
-      pages.remove(earlier);
-      low = earlier.low;
-    }
-    Page later = high == null ? null : pages.of(table).at(high, false);
-    if (later == null || later.count > 0 || Keys.compare(key, later.high) < 0) {
-      return high;
-    }
-    pages.remove(later);
-    return later.high;
+    KeyRange rest = new KeyRange(low, high);
+    rest = after.count() == 0 ? pages.joinEmpty(table, rest, key) : rest;
+    low = rest.low();
+    keep(after.count(), rest.high(), true);
   }
 
   private int fitting(int bytes) {

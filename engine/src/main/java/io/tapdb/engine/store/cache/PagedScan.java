@@ -20,6 +20,7 @@ final class PagedScan implements EntryCursor {
   private final boolean reverse;
   private final long upTo;
   private final Run run = new Run();
+  private final PageLoader loader;
   private Runnable whileSkipping = () -> {};
 
   /** What is left of the range, with the present part; null if nothing is. */
@@ -28,35 +29,34 @@ final class PagedScan implements EntryCursor {
   /** The present part; null before the first, and after a seek. */
   private KeyRange part;
 
+  private boolean inStore;
+
   /** The range of the page in the run, or null. */
   private KeyRange copied;
 
-  /** That page, if the run lacks its values; else null. */
+  /** That page, whose values stay in its frames; null if it was just loaded, with its values. */
   private Page withValues;
 
-  /** The present value; null if it is in the run. */
-  private byte[] value;
-
-  /** The entries of the run that are left in the part, and the present one. */
+  /** The entries of the run that are left in the part. */
   private int from;
 
   private int to;
-  private int at;
 
   /** Null, or over {@link #storedRange}; it is the part's if {@link #inStore}. */
   private EntryCursor stored;
 
   private KeyRange storedRange;
-  private boolean storedIsLong;
-  private boolean inStore;
-  private byte[] storedKey;
+
+  /** Whether that cursor's last step has passed hundreds of removed entries. */
+  private boolean hasSkipped;
 
   /** What has been read from the store since the policy was asked. */
   private int storedBytes;
 
-  private PageLoader loader;
   private int pagesRead;
   private int gapsMet;
+  private byte[] key;
+  private byte[] value;
 
   PagedScan(PageCache cache, Source source, int table, KeyRange range, boolean reverse, long upTo) {
     this.cache = cache;
@@ -66,40 +66,70 @@ final class PagedScan implements EntryCursor {
     this.upTo = upTo;
     this.range = range.low() == null ? new KeyRange(Keys.LEAST, range.high()) : range;
     this.rest = this.range.isEmpty() ? null : this.range;
+    this.loader = new PageLoader(cache.pages, source, table, run);
   }
 
   @Override
   public boolean next() {
     while (rest != null) {
       if (part == null) {
-        enter(Access.SEEK);
-      } else if (!inStore && from < to) {
-        if (nextInPage()) {
-          return true;
-        }
-      } else if (inStore && storedBytes >= CachePolicy.fillBytes(table)) {
-        reconsider();
-      } else if (inStore && stored.next()) {
-        storedKey = stored.key();
-        value = stored.value();
-        storedBytes += storedKey.length + value.length;
+        // a long scan of records seeks past each stretch that its prefetcher has read
+        enter(Tables.kind(table) == Tables.RECORDS ? cache.scanAccess(source, table) : Access.SEEK);
+      } else if (inStore ? nextInStore() : nextInPage()) {
         return true;
-      } else if (moveTo(reverse ? part.low() : part.high())) {
-        enter(cache.scanAccess(source, table));
+      } else {
+        KeyRange done = between(null, key);
+        if (moveTo(reverse ? done.low() : done.high())) {
+          enter(cache.scanAccess(source, table));
+        }
       }
     }
     return false;
   }
 
-  /** False if the page has been evicted; the scan then enters the same position again. */
+  /** If false, the key is null at the end of the part, and else the one to go on with. */
   private boolean nextInPage() {
-    at = reverse ? --to : from++;
-    value = withValues == null ? null : run.valueIn(withValues, cache.pages.frames, at);
-    if (value == Page.GONE) {
-      copied = null;
-      moveTo(reverse ? Keys.after(run.key(at)) : run.key(at));
+    if (from == to) {
+      key = null;
+      return false;
     }
-    return value != Page.GONE;
+    int at = reverse ? --to : from++;
+    key = run.key(at);
+    value = withValues == null ? run.value(at) : run.valueIn(withValues, cache.pages.frames, at);
+    copied = value == Page.GONE ? null : copied;
+    return copied != null;
+  }
+
+  /** The same in a gap. After each page's worth, it asks whether to make a page of the next. */
+  private boolean nextInStore() {
+    byte[] passed = key;
+    key = stored.next() ? stored.key() : null;
+    if (hasSkipped) {
+      hasSkipped = false;
+      loader.keepEmpty(between(passed, key));
+    }
+    if (key == null) {
+      return false;
+    }
+    if (storedBytes >= CachePolicy.fillBytes(table) && !source.isMemoryOnly()) {
+      storedBytes = 0;
+      if (cache.onMiss(source, table, cache.scanAccess(source, table)) != Action.PASS) {
+        gapsMet = 0;
+        return false;
+      }
+    }
+    value = stored.value();
+    storedBytes += key.length + value.length;
+    return true;
+  }
+
+  /** What lies between two keys of the part, of which null stands for its beginning or end. */
+  private KeyRange between(byte[] first, byte[] next) {
+    return reverse
+        ? new KeyRange(
+            next == null ? part.low() : Keys.after(next), first == null ? rest.high() : first)
+        : new KeyRange(
+            first == null ? rest.low() : Keys.after(first), next == null ? part.high() : next);
   }
 
   /** Leaves out all before a bound; false if nothing is left. */
@@ -110,31 +140,28 @@ final class PagedScan implements EntryCursor {
     return rest != null;
   }
 
-  private byte[] position() {
-    return reverse ? rest.high() : rest.low();
-  }
-
-  private boolean hasPosition(KeyRange in) {
-    return in != null && Keys.has(in, position(), reverse);
-  }
-
   private void enter(Access access) {
-    while (!hasPosition(copied)) {
+    byte[] position = reverse ? rest.high() : rest.low();
+    while (copied == null || !Keys.has(copied, position, reverse)) {
       Directory directory = cache.pages.of(table);
-      Page page = directory.at(position(), reverse);
-      if (page == null) {
-        KeyRange gap = directory.gapAt(position(), reverse);
-        if (!load(gap, cache.onMiss(source, table, access), access)) {
-          enterStore(gap, access);
+      withValues = directory.at(position, reverse);
+      copied = null;
+      if (withValues == null) {
+        KeyRange gap = directory.gapAt(position, reverse);
+        copied = loader.load(gap, position, reverse, cache.onMiss(source, table, access));
+        if (copied == null) {
+          gapsMet += access == Access.SEEK ? 0 : 1;
+          enterStore(CachePolicy.ignoresPages(pagesRead, gapsMet) ? rest : gap, position);
           return;
         }
-      } else if (!PageCache.shows(page, upTo)) {
-        enterStore(new KeyRange(page.low, page.high), access);
+      } else if (!PageCache.shows(withValues, upTo)) {
+        enterStore(withValues.range(), position);
         return;
-      } else {
-        cache.pages.touch(page);
+      } else if (run.readKeys(withValues, cache.pages.frames)) {
+        cache.pages.touch(withValues);
         pagesRead++;
-        copy(page);
+        gapsMet = withValues.count == 0 ? 0 : gapsMet;
+        copied = withValues.range();
       }
     }
     part = copied;
@@ -143,116 +170,56 @@ final class PagedScan implements EntryCursor {
     to = run.ceiling(rest.high());
   }
 
-  /** The values of a large page stay in its frames, so that each is copied only once. */
-  private void copy(Page page) {
-    withValues = page.frames.length > 1 ? page : null;
-    Frames frames = cache.pages.frames;
-    boolean intact = withValues == null ? run.read(page, frames) : run.readKeys(page, frames);
-    copied = intact ? new KeyRange(page.low, page.high) : null;
-  }
-
-  private boolean load(KeyRange gap, Action action, Access access) {
-    if (action == Action.PASS) {
-      return false;
+  private void enterStore(KeyRange gap, byte[] position) {
+    loader.close();
+    if (stored == null || !Keys.has(storedRange, position, reverse)) {
+      close();
+      storedRange =
+          new KeyRange(Keys.max(gap.low(), range.low()), Keys.min(gap.high(), range.high()));
+      stored = source.read(table, storedRange, reverse);
+      stored.whileSkipping(this::skipped);
     }
-    if (loader == null) {
-      loader = new PageLoader(cache.pages, source, table, run, isLong(access));
+    if (position != null) {
+      stored.seek(position);
     }
-    copied = null;
-    withValues = null;
-    copied = loader.load(gap, position(), reverse, action);
-    if (access == Access.SEEK) {
-      closeLoader();
-    }
-    return copied != null;
-  }
-
-  /** A scan of records that has passed its first part is likely to read a whole collection. */
-  private boolean isLong(Access access) {
-    return access != Access.SEEK && !reverse && Tables.kind(table) == Tables.RECORDS;
-  }
-
-  private void enterStore(KeyRange gap, Access access) {
-    closeLoader();
-    gapsMet += access == Access.SEEK ? 0 : 1;
-    part =
-        CachePolicy.ignoresPages(pagesRead, gapsMet)
-            ? rest
-            : new KeyRange(Keys.max(gap.low(), rest.low()), Keys.min(gap.high(), rest.high()));
-    if (access == Access.SEEK && position() != null && hasPosition(storedRange)) {
-      part = storedRange;
-      stored.seek(position());
-    } else {
-      closeStored();
-      storedIsLong = isLong(access);
-      stored = source.read(table, part, reverse, storedIsLong);
-      stored.whileSkipping(whileSkipping);
-      storedRange = part;
-    }
+    part = storedRange;
+    key = null;
     inStore = true;
     storedBytes = 0;
   }
 
-  /** After each page's worth of a gap, asks whether to make a page of the next. */
-  private void reconsider() {
-    storedBytes = 0;
-    Access access = cache.scanAccess(source, table);
-    boolean keeps = !source.isMemoryOnly() && cache.onMiss(source, table, access) != Action.PASS;
-    gapsMet = keeps ? 0 : gapsMet;
-    if ((keeps || isLong(access) != storedIsLong)
-        && moveTo(reverse ? storedKey : keyAfterStored())) {
-      enter(access);
-    }
-  }
-
-  private byte[] keyAfterStored() {
-    return Tables.kind(table) == Tables.RECORDS && Tables.recordId(storedKey) != -1
-        ? Tables.recordKey(Tables.recordId(storedKey) + 1)
-        : Keys.after(storedKey);
+  private void skipped() {
+    hasSkipped = true;
+    whileSkipping.run();
   }
 
   @Override
   public byte[] key() {
-    return inStore ? storedKey : run.key(at);
+    return key;
   }
 
   @Override
   public byte[] value() {
-    return value != null ? value : run.value(at);
+    return value;
   }
 
   @Override
   public void seek(byte[] bound) {
-    closeLoader();
+    loader.close();
     moveTo(bound);
   }
 
   @Override
   public void whileSkipping(Runnable check) {
     whileSkipping = check;
-    if (stored != null) {
-      stored.whileSkipping(check);
-    }
-  }
-
-  private void closeLoader() {
-    if (loader != null) {
-      loader.close();
-      loader = null;
-    }
-  }
-
-  private void closeStored() {
-    if (stored != null) {
-      stored.close();
-      stored = null;
-      storedRange = null;
-    }
   }
 
   @Override
   public void close() {
-    closeLoader();
-    closeStored();
+    loader.close();
+    if (stored != null) {
+      stored.close();
+      stored = null;
+    }
   }
 }

@@ -82,6 +82,28 @@ final class Pages {
     return action == Action.KEEP ? epoch : epoch - CachePolicy.IDLE_EPOCHS;
   }
 
+  /**
+   * Removes the empty pages on both sides of a range that is to become one, or the reader of a
+   * queue would pass a page for each that was ever consumed.
+   *
+   * @param changed the next key that a flush has yet to apply, whose page stays; or null
+   * @return the range with theirs
+   */
+  synchronized KeyRange joinEmpty(int table, KeyRange range, byte[] changed) {
+    Page earlier = of(table).at(range.low(), true);
+    Page later = range.high() == null ? null : of(table).at(range.high(), false);
+    KeyRange joined = range;
+    if (earlier != null && earlier.count == 0) {
+      remove(earlier);
+      joined = new KeyRange(earlier.low, joined.high());
+    }
+    if (later != null && later.count == 0 && Keys.compare(changed, later.high) >= 0) {
+      remove(later);
+      joined = new KeyRange(joined.low(), later.high);
+    }
+    return joined;
+  }
+
   /** Caches the first entries of a run as all that a range has, unless a page overlaps it. */
   synchronized void add(
       int table, KeyRange range, long timestamp, Run run, int entries, int lastUse) {

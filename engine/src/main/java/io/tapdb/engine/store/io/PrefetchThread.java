@@ -9,14 +9,11 @@ import java.util.concurrent.Semaphore;
 
 /** The second thread of a long scan. A process has at most one for every second processor. */
 final class PrefetchThread implements PrefetchingScan.Prefetcher {
-  /** A millisecond or two of reading, so that waking the thread costs little. */
-  static final int STRETCH_BYTES = 1 << 20;
-
   /**
    * Stretches are charged to no account, so all together stay below a sixty-fourth of the heap,
    * apart from a large record that a prefetcher reads and drops.
    */
-  private static final long HEAP_FOR_EACH = 64L * 4 * STRETCH_BYTES;
+  private static final long HEAP_FOR_EACH = 64L * 4 * PrefetchingScan.STRETCH_BYTES;
 
   private static final Semaphore FREE =
       new Semaphore(

@@ -50,11 +50,6 @@ final class RocksKeys {
     return range.high() == null ? first(table + 1) : key(table, range.high());
   }
 
-  /** The least key that is greater. */
-  static byte[] after(byte[] key) {
-    return Arrays.copyOf(key, key.length + 1);
-  }
-
   static byte[] withoutPrefix(byte[] key) {
     return Arrays.copyOfRange(key, PREFIX, key.length);
   }

@@ -6,18 +6,11 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.PrefetchingScan;
 import io.tapdb.engine.store.StableSnapshot;
-import io.tapdb.engine.store.Tables;
 import io.tapdb.oplog.OpTime;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.rocksdb.KeyMayExist;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
@@ -34,34 +27,18 @@ final class RocksSnapshot implements StableSnapshot {
 
   private static final int FIRST_BYTES = 256;
 
-  /** An iterator stops after so many deleted entries, to jump or to be interrupted. */
+  /** An iterator stops after so many deleted entries, so that it can be interrupted. */
   private static final int MAX_SKIPPED = 500;
-
-  /** For the few threads that must not wait. */
-  private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
-
-  private static final class Buffers {
-    final ByteBuffer key = ByteBuffer.allocateDirect(BUFFER_BYTES);
-    final ByteBuffer value = ByteBuffer.allocateDirect(BUFFER_BYTES);
-  }
 
   private final RocksDB db;
   private final Snapshot snapshot;
   private final ReadOptions options;
-  private final DeadRanges dead;
-  private final long cacheBytes;
   private final LongKeys longKeys;
 
-  /** Its owner, and the prefetchers of scans that are reading. */
-  private final AtomicInteger holders = new AtomicInteger(1);
-
-  /** Takes over the snapshot; the ranges are those of the same state. */
-  RocksSnapshot(
-      RocksDB db, Snapshot snapshot, DeadRanges dead, long cacheBytes, LongKeys longKeys) {
+  /** Takes over the snapshot. */
+  RocksSnapshot(RocksDB db, Snapshot snapshot, LongKeys longKeys) {
     this.db = db;
     this.snapshot = snapshot;
-    this.dead = dead;
-    this.cacheBytes = cacheBytes;
     this.longKeys = longKeys;
     this.options = new ReadOptions().setSnapshot(snapshot);
   }
@@ -108,30 +85,6 @@ final class RocksSnapshot implements StableSnapshot {
     return db.keyMayExist(options, RocksKeys.key(table, key), null);
   }
 
-  /** Finds values in the block cache. */
-  @Override
-  public byte[] getFromMemory(int table, byte[] key) {
-    if (RocksKeys.PREFIX + key.length > BUFFER_BYTES) {
-      return StableSnapshot.super.getFromMemory(table, key);
-    }
-    Buffers buffers = BUFFERS.get();
-    KeyMayExist found =
-        db.keyMayExist(
-            options, buffers.key.clear().putInt(table).put(key).flip(), buffers.value.clear());
-    if (found.exists == KeyMayExist.KeyMayExistEnum.kNotExist) {
-      return null;
-    }
-    // an empty value cannot be distinguished from one that could not be read
-    if (found.exists != KeyMayExist.KeyMayExistEnum.kExistsWithValue
-        || found.valueLength == 0
-        || found.valueLength > BUFFER_BYTES) {
-      throw WouldBlock.INSTANCE;
-    }
-    byte[] value = new byte[found.valueLength];
-    buffers.value.clear().get(value);
-    return value;
-  }
-
   @Override
   public EntryCursor scan(int table, KeyRange range, boolean reverse) {
     return new Walk(table, range, reverse, Blocks.CACHED);
@@ -139,33 +92,7 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public EntryCursor scanOnce(int table, KeyRange range) {
-    return scanOnce(table, range, PrefetchThread::ifFree);
-  }
-
-  EntryCursor scanOnce(
-      int table, KeyRange range, Supplier<Optional<PrefetchingScan.Prefetcher>> prefetchers) {
-    EntryCursor whole = new Walk(table, range, false, Blocks.NOT_CACHED);
-    if (Tables.kind(table) != Tables.RECORDS) {
-      return whole;
-    }
-    PrefetchingScan.Prefetch prefetch =
-        new PrefetchingScan.Prefetch(
-            prefetchers, (part, reader) -> lend(table, part, reader), PrefetchThread.STRETCH_BYTES);
-    return new PrefetchingScan(whole, range, prefetch);
-  }
-
-  /**
-   * A query closes its snapshot before its cursors, so their prefetchers have to hold it
-   * themselves.
-   */
-  private void lend(int table, KeyRange range, Consumer<EntryCursor> reader) {
-    if (holders.getAndUpdate(count -> count > 0 ? count + 1 : count) > 0) {
-      try (Walk walk = new Walk(table, range, false, Blocks.NOT_CACHED)) {
-        reader.accept(walk);
-      } finally {
-        close();
-      }
-    }
+    return new Walk(table, range, false, Blocks.NOT_CACHED);
   }
 
   /** Reads the block cache. */
@@ -175,8 +102,8 @@ final class RocksSnapshot implements StableSnapshot {
   }
 
   @Override
-  public long cacheBytes() {
-    return cacheBytes;
+  public Optional<PrefetchingScan.Prefetcher> prefetcher() {
+    return PrefetchThread.ifFree();
   }
 
   @Override
@@ -186,11 +113,9 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public void close() {
-    if (holders.decrementAndGet() == 0) {
-      options.close();
-      db.releaseSnapshot(snapshot);
-      snapshot.close();
-    }
+    options.close();
+    db.releaseSnapshot(snapshot);
+    snapshot.close();
   }
 
   /** How an iterator uses the block cache. */
@@ -204,11 +129,11 @@ final class RocksSnapshot implements StableSnapshot {
     private final int table;
     private final boolean reverse;
     private final boolean fromMemory;
-    private final KeyRange range;
     private final Slice low;
     private final Slice high;
     private final ReadOptions bounded;
     private final RocksIterator iterator;
+    private boolean hasBegun;
     private boolean positioned;
     private Runnable whileSkipping = () -> {};
 
@@ -219,7 +144,6 @@ final class RocksSnapshot implements StableSnapshot {
       this.fromMemory = blocks == Blocks.ONLY_FROM_CACHE;
       this.table = table;
       this.reverse = reverse;
-      this.range = range;
       this.low = new Slice(RocksKeys.low(table, range));
       this.high = new Slice(RocksKeys.high(table, range));
       this.bounded =
@@ -236,22 +160,12 @@ final class RocksSnapshot implements StableSnapshot {
         bounded.setReadTier(ReadTier.BLOCK_CACHE_TIER).setBackgroundPurgeOnIteratorCleanup(true);
       }
       this.iterator = db.newIterator(bounded);
-      if (reverse) {
-        iterator.seekToLast();
-      } else {
-        iterator.seekToFirst();
-      }
-      positioned = true;
     }
 
     @Override
     public boolean next() {
       if (!positioned) {
-        if (reverse) {
-          iterator.prev();
-        } else {
-          iterator.next();
-        }
+        step();
       }
       // stepping an iterator without an entry is undefined: at its end, or after an interruption
       positioned = true;
@@ -260,44 +174,36 @@ final class RocksSnapshot implements StableSnapshot {
       return found;
     }
 
+    private void step() {
+      if (hasBegun && reverse) {
+        iterator.prev();
+      } else if (hasBegun) {
+        iterator.next();
+      } else if (reverse) {
+        iterator.seekToLast();
+      } else {
+        iterator.seekToFirst();
+      }
+      hasBegun = true;
+    }
+
     /** Goes on from where the iterator has stopped, if it has; false at the end of the range. */
     private boolean skipDeleted() {
-      byte[] from = null;
       while (hasStopped()) {
         requireTime();
         // an iterator that has stopped shows the key to go on from, which may have a value
         byte[] at = iterator.key();
-        noteDead(from, at);
-        from = at;
         whileSkipping.run();
-        Map.Entry<byte[], byte[]> known = dead.around(at);
         if (reverse) {
-          iterator.seekForPrev(known == null ? at : known.getKey());
+          iterator.seekForPrev(at);
         } else {
-          iterator.seek(known == null ? at : known.getValue());
+          iterator.seek(at);
         }
         if (iterator.isValid()) {
-          noteDead(from, iterator.key());
           return true;
         }
       }
-      if (from != null && reverse) {
-        dead.add(RocksKeys.low(table, range), RocksKeys.after(from));
-      } else if (from != null) {
-        dead.add(from, RocksKeys.high(table, range));
-      }
       return false;
-    }
-
-    /**
-     * Notes that there is no value from one key, unless it is null, until just before the other.
-     */
-    private void noteDead(byte[] from, byte[] reached) {
-      if (from != null && reverse) {
-        dead.add(RocksKeys.after(reached), RocksKeys.after(from));
-      } else if (from != null) {
-        dead.add(from, reached);
-      }
     }
 
     private void requireTime() {
@@ -365,6 +271,7 @@ final class RocksSnapshot implements StableSnapshot {
       } else {
         iterator.seek(target);
       }
+      hasBegun = true;
       positioned = true;
     }
 

@@ -23,7 +23,6 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -68,9 +67,6 @@ public final class RocksStableStore implements StableStore {
 
   /** Of each table flushed since the start. */
   private final Map<Integer, FlushFiles.End> ends = new HashMap<>();
-
-  /** The dead ranges of the current state; null while it changes. */
-  private volatile DeadRanges dead = new DeadRanges();
 
   private volatile OpTime flushed;
   private long files;
@@ -239,27 +235,16 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public StableSnapshot snapshot() {
-    DeadRanges before = dead;
-    Snapshot snapshot = db.getSnapshot();
-    boolean sameState = before != null && before == dead;
-    return new RocksSnapshot(
-        db, snapshot, sameState ? before : new DeadRanges(), settings.maxBytes(), longKeys);
+    return new RocksSnapshot(db, db.getSnapshot(), longKeys);
   }
 
   @Override
   public void flush(Entries sorted, OpTime upTo) throws IOException {
     longKeys.awaitRoom();
-    DeadRanges next = dead.copy();
-    dead = null;
-    try {
-      if (method == Method.FILES) {
-        flushAsFiles(next.cutBy(sorted), upTo);
-      } else {
-        flushAsBatch(next.cutBy(sorted), upTo);
-      }
-    } finally {
-      // whether the state has changed or not, what is left of the ranges holds for it
-      dead = next;
+    if (method == Method.FILES) {
+      flushAsFiles(sorted, upTo);
+    } else {
+      flushAsBatch(sorted, upTo);
     }
   }
 
@@ -344,8 +329,6 @@ public final class RocksStableStore implements StableStore {
     }
     tables.forEach(ends::remove);
     long bytes = sizeOf(tables);
-    DeadRanges next = dead.copy();
-    dead = null;
     try (WriteBatch batch = new WriteBatch();
         WriteOptions options = new WriteOptions().setDisableWAL(method == Method.FILES);
         FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
@@ -357,8 +340,6 @@ public final class RocksStableStore implements StableStore {
       compactor.noteDropped(bytes + longKeys.noteDropped(tables));
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
-    } finally {
-      dead = next;
     }
   }
 
@@ -366,8 +347,6 @@ public final class RocksStableStore implements StableStore {
   public void dropBefore(int table, byte[] key) throws IOException {
     byte[] begin = RocksKeys.first(table);
     byte[] end = RocksKeys.key(table, key);
-    DeadRanges next = dead.copy();
-    dead = null;
     try (WriteOptions options = new WriteOptions().setDisableWAL(method == Method.FILES);
         FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
       // whole files go at once, the rest with the next compaction
@@ -378,8 +357,6 @@ public final class RocksStableStore implements StableStore {
       compactor.noteDropped(bytes);
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
-    } finally {
-      dead = next;
     }
   }
 

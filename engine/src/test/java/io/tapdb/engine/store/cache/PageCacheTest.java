@@ -136,7 +136,7 @@ class PageCacheTest {
     long misses = readAtRandom(RECORDS, 3 * FILLING, 10_000);
 
     assertThat(misses).isBetween(6000L, 7500L);
-    assertThat(scene.statistic("evictions")).isLessThan(misses / 5);
+    assertThat(scene.statistic("evictions")).isLessThan(misses / 12);
   }
 
   @Test
@@ -144,7 +144,7 @@ class PageCacheTest {
     load(RECORDS, FILLING, LENGTH);
     load(OTHER_RECORDS, FILLING / 2, LENGTH);
     scene.scan(RECORDS, false);
-    readAtRandom(OTHER_RECORDS, FILLING / 2, 1500);
+    readAtRandom(OTHER_RECORDS, FILLING / 2, 6000);
 
     assertThat(scene.read(OTHER_RECORDS, 0, FILLING / 2)).isZero();
   }
@@ -155,7 +155,7 @@ class PageCacheTest {
     load(OTHER_RECORDS, 1, LENGTH);
     scene.scan(RECORDS, false);
 
-    assertThat(readAtRandom(OTHER_RECORDS, 1, 200)).isBetween(1L, 32L);
+    assertThat(readAtRandom(OTHER_RECORDS, 1, 200)).isBetween(1L, 16L);
   }
 
   @Test
@@ -226,13 +226,13 @@ class PageCacheTest {
 
     @Override
     public byte[] read(int table, byte[] key) {
-      try (EntryCursor found = read(table, KeyRange.prefix(key), false, false)) {
+      try (EntryCursor found = read(table, KeyRange.prefix(key), false)) {
         return found.next() ? found.value() : null;
       }
     }
 
     @Override
-    public EntryCursor read(int table, KeyRange range, boolean reverse, boolean isLong) {
+    public EntryCursor read(int table, KeyRange range, boolean reverse) {
       reads++;
       return snapshot.scan(table, range, reverse);
     }

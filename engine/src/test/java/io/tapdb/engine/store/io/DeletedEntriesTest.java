@@ -37,7 +37,6 @@ class DeletedEntriesTest {
   private final Random random = new Random(1);
   private RocksStableStore store;
   private long flushes;
-  private int stops;
 
   @BeforeEach
   void open() throws IOException {
@@ -61,9 +60,7 @@ class DeletedEntriesTest {
 
   private List<Long> ids(StableSnapshot state, KeyRange range, boolean reverse) {
     List<Long> found = new ArrayList<>();
-    stops = 0;
     try (EntryCursor cursor = state.scan(TABLE, range, reverse)) {
-      cursor.whileSkipping(() -> stops++);
       while (cursor.next()) {
         found.add(Tables.recordId(cursor.key()));
       }
@@ -79,23 +76,6 @@ class DeletedEntriesTest {
 
   private long fileBytes() {
     return store.statistics().get("totalFileBytes");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void onlyTheFirstScanStepsOverThemAlsoAcrossFlushes(boolean reverse) throws IOException {
-    write(TABLE, 0, ROWS, true);
-    try (StableSnapshot history = store.snapshot()) {
-      write(TABLE, 0, ROWS, false);
-      assertThat(ids(reverse)).isEmpty();
-      assertThat(stops).isGreaterThan(5);
-
-      write(TABLE, ROWS, ROWS + 1, true);
-
-      assertThat(ids(reverse)).containsExactly((long) ROWS);
-      assertThat(stops).isLessThanOrEqualTo(2);
-      assertThat(ids(history, KeyRange.ALL, reverse)).hasSize(ROWS);
-    }
   }
 
   @Test

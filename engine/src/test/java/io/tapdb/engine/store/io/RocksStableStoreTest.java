@@ -57,27 +57,16 @@ class RocksStableStoreTest extends StableStoreContract {
   }
 
   @Test
-  void valuesInCachedBlocksAreFoundWithoutWaiting() throws IOException {
+  void aNewKeyIsKnownToBeMissingWithoutWaiting() throws IOException {
     int table = Tables.id(20, Tables.POINT);
-    byte[] small = {1};
-    byte[] large = {2};
-    byte[] longKey = new byte[20_000];
-    FlushRows rows = new FlushRows().put(table, small, new byte[] {7, 8});
-    rows.put(table, large, new byte[20_000]).put(table, longKey, new byte[1]);
+    byte[] key = {1};
     try (StableStore store = open()) {
-      store.flush(rows, new OpTime(5, 1));
-    }
-    try (StableStore store = reopen();
-        StableSnapshot snapshot = store.snapshot()) {
-      assertThatThrownBy(() -> snapshot.getFromMemory(table, small)).isSameAs(WouldBlock.INSTANCE);
-      for (byte[] key : new byte[][] {small, large, longKey}) {
-        assertThat(snapshot.get(table, key)).isNotNull();
+      store.flush(new FlushRows().put(table, key, new byte[] {7, 8}), new OpTime(5, 1));
+      try (StableSnapshot snapshot = store.snapshot()) {
+        assertThat(snapshot.get(table, key)).containsExactly(7, 8);
+        assertThatThrownBy(() -> snapshot.getFromMemory(table, key)).isSameAs(WouldBlock.INSTANCE);
+        assertThat(snapshot.getFromMemory(table, new byte[] {1, 1})).isNull();
       }
-      assertThat(snapshot.getFromMemory(table, small)).containsExactly(7, 8);
-      assertThat(snapshot.getFromMemory(table, new byte[] {1, 1})).isNull();
-      assertThatThrownBy(() -> snapshot.getFromMemory(table, large)).isSameAs(WouldBlock.INSTANCE);
-      assertThatThrownBy(() -> snapshot.getFromMemory(table, longKey))
-          .isSameAs(WouldBlock.INSTANCE);
     }
   }
 }

@@ -173,7 +173,7 @@ final class MemberReport {
 
   private static long firstRecordId(CollectionEntry collection, ReadView view) {
     try (EntryCursor records =
-        view.snapshot().scan(collection.recordTable(), KeyRange.ALL, false)) {
+        view.snapshot().scanAndCache(collection.recordTable(), KeyRange.ALL, false)) {
       return records.next() ? Tables.recordId(records.key()) : 0;
     }
   }
