@@ -99,19 +99,27 @@ with_memory() {
     divide_memory $((total < min_memory ? min_memory : total))
     ((total < min_memory)) && heap=$((memory / 2 < heap ? memory / 2 : heap))
   fi
-  flags+=("-Xmx${heap}m" "-Xms$((heap < 64 ? heap : 64))m" "-Dtapdb.memory.cacheMB=$cache")
+  flags+=("-Xmx${heap}m" "-Dtapdb.memory.cacheMB=$cache")
   # The accounts keep network buffers within their part; Netty's limit ends the node, so it leaves room for a peak.
   # The JVM's limit also covers the cache, to which --cacheSizeMB may give any size.
   flags+=("-Dio.netty.maxDirectMemory=$((2 * direct << 20))" "-XX:MaxDirectMemorySize=$((2 * direct + cache + memory))m")
-  with_young_generation
+  with_generations
   # By itself, glibc soon takes even blocks of 32 MiB from its heap, whose holes it never returns to the system.
   # Fixing one threshold fixes the other too.
   export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-2097152} MALLOC_TRIM_THRESHOLD_=${MALLOC_TRIM_THRESHOLD_:-16777216}
 }
 
-# Shortens the pauses, which may have to copy the whole young generation, by default a third of the heap. A heap below
-# 512 MiB keeps its third: the largest values may find no other room there.
-with_young_generation() {
-  ((heap >= 512)) && [[ ${TAPDB_JAVA_OPTS:-} != *-XX:New* ]] && ! has_collector && flags+=("-XX:MaxNewSize=$((heap / 8))m")
-  return 0
+# Adds the sizes of the heap's generations, unless the user's flags choose them or a collector.
+with_generations() {
+  local young=$((heap / 3)) first_young=10
+  if has_collector || [[ ${TAPDB_JAVA_OPTS:-} =~ -XX:New|-Xmn ]] || ((young <= first_young)); then
+    flags+=("-Xms$((heap < 64 ? heap : 64))m")
+    return
+  fi
+  # A pause may have to copy the whole young generation. A heap below 512 MiB keeps the usual third: the largest values
+  # may find no other room there.
+  ((heap >= 512)) && young=$((heap / 8)) && flags+=("-XX:MaxNewSize=${young}m")
+  # The old generation takes memory only as it fills, but begins at its full size. Otherwise each full collection would
+  # return it to the system, and the following pauses would wait for new pages.
+  flags+=("-Xms$((heap - young + first_young))m" "-XX:NewSize=${first_young}m")
 }
