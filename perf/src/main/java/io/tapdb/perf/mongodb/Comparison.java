@@ -13,12 +13,15 @@ import java.util.function.Function;
 /** Runs the rows of a group on its sides, reports them and judges their goals. */
 final class Comparison {
   private final List<Side> sides;
+  private final Settings settings;
   private final Report report;
   private final Map<Row, Outcome> outcomes = new HashMap<>();
+  private boolean hasWarmedUp;
 
   /** The sides begin with TapDB, if it takes part. */
-  Comparison(List<Side> sides, Report report) {
+  Comparison(List<Side> sides, Settings settings, Report report) {
     this.sides = sides;
+    this.settings = settings;
     this.report = report;
   }
 
@@ -32,8 +35,9 @@ final class Comparison {
     if (row.pace().warmUp() > 0) {
       // TapDB last, so that it gets no rest between a long warm-up and its first turn
       for (Side side : sides.reversed()) {
-        row.measure().turn(side, row.pace().warmUp());
+        row.measure().turn(side, settings.warmUp(side, row.pace(), !hasWarmedUp));
       }
+      hasWarmedUp = true;
     }
     Outcome outcome = Outcome.of(row, sides);
     outcomes.put(row, outcome);

@@ -60,6 +60,7 @@ public final class MongoDbBenchmark implements Callable<Integer> {
         CacheRows.growing(settings),
         CacheRows.large(settings),
         SharedRows.group(settings),
+        PriceRows.growing(settings),
         SetRows.group(settings),
         FailureRows.group(settings),
         LifeRows.group(settings));
@@ -89,7 +90,7 @@ public final class MongoDbBenchmark implements Callable<Integer> {
   /** A failure ends only its group, since a whole run takes long. */
   private void measure(Group group, Report report) throws IOException, InterruptedException {
     List<Side> sides = choices.stream().sorted().map(choice -> side(choice, group)).toList();
-    Comparison comparison = new Comparison(sides, report);
+    Comparison comparison = new Comparison(sides, settings, report);
     try {
       for (Row row : group.rows(rows)) {
         comparison.run(row);

@@ -2,9 +2,12 @@
 package io.tapdb.perf.mongodb;
 
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import io.tapdb.perf.series.Prices;
 import java.util.List;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.bson.BsonValue;
 import org.bson.conversions.Bson;
 
@@ -20,11 +23,15 @@ final class PriceRows {
 
   /** The index on security and time, with its table. */
   static Index indexed(Settings settings) {
+    return indexed("prices", settings);
+  }
+
+  private static Index indexed(String collection, Settings settings) {
     int securities = settings.scaled(5000);
     Prices prices = new Prices(securities, 1, Prices.WHOLE_DAY);
     Table table =
         new Table(
-            "prices",
+            collection,
             securities * Prices.WHOLE_DAY,
             () -> prices.share(0, 1, Prices.Order.SECURITY),
             List.of());
@@ -50,8 +57,44 @@ final class PriceRows {
     return group;
   }
 
+  /** One node with the prices of two days and then of four, each day in a collection. */
+  static Group growing(Settings settings) {
+    Group group = new Group("days", 1, settings);
+    List<Index> all =
+        IntStream.range(0, 4).mapToObj(day -> indexed("day" + day, settings)).toList();
+    for (int count : new int[] {2, 4}) {
+      List<Index> days = all.subList(0, count);
+      Data[] needed = days.toArray(Data[]::new);
+      Mix byIndex = mix(days, PriceRows::ofSecurity);
+      group
+          .mixed(count + " days, 242 documents by an index", byIndex)
+          .needing(needed)
+          .withGoal(1.5);
+      Measure counts = mix(days, table -> COUNT).inRounds();
+      group
+          .add(count + " days, count in all", Row.Unit.SECONDS, settings.steady(), counts)
+          .needing(needed)
+          .withGoal(1.5);
+    }
+    return group;
+  }
+
+  private static Mix mix(List<Index> days, Function<Table, Query> read) {
+    return new Mix(
+        1,
+        days.stream()
+            .map(Index::table)
+            .map(table -> new Mix.Part(table, read.apply(table), counting(table)))
+            .toList());
+  }
+
+  /** Changes a price of any security. */
+  static Operation counting(Table table) {
+    return (prices, random) -> prices.updateOne(anySecurity(table, random), Updates.inc("seen", 1));
+  }
+
   /** A filter for the prices of one security. */
-  static Bson anySecurity(Table table, RandomGenerator random) {
+  private static Bson anySecurity(Table table, RandomGenerator random) {
     return Filters.eq(Prices.META, Prices.name(random.nextInt(table.size() / Prices.WHOLE_DAY)));
   }
 

@@ -54,7 +54,7 @@ final class SetRows {
     transfers(group, "transfer among 5 hot accounts", accounts, HOT_ACCOUNTS, 16);
     group.rate("insert until its change event", EVENTS, 1, SetRows::events).withP99Goal();
     group.load("load prices, until all members have them", index.table());
-    group.build("build an index, until all members have it", index);
+    group.build("build an index, until all members have it", index).withGoal(1.5);
     group.memoryUnder(inserts).needing(index);
     group.task("initial sync of the prices", (side, seconds) -> initialSync(side)).needing(index);
     return group;

@@ -19,6 +19,16 @@ final class Settings {
   private double warmUp = 5;
 
   @Option(
+      names = "--first-warm-up",
+      description = "at least so many of those seconds in the first row on the same servers")
+  private double firstWarmUp;
+
+  @Option(
+      names = "--their-warm-up",
+      description = "at most so many of those seconds for MongoDB, which compiles nothing")
+  private double theirWarmUp = Double.MAX_VALUE;
+
+  @Option(
       names = "--pairs",
       description =
           "pairs of intervals that are compared; at most 3 of loads, builds, starts and failovers (default: 5)")
@@ -46,11 +56,21 @@ final class Settings {
    * How a row takes its turns.
    *
    * @param warmUp seconds of a first turn that does not count; with 0 there is none
+   * @param isFixed whether that turn is part of what the row measures, and so the same for all
    */
-  record Pace(double warmUp, double seconds, int turns) {}
+  record Pace(double warmUp, boolean isFixed, double seconds, int turns) {}
 
   int scaled(int count) {
     return (int) Math.max(1, Math.round(count * scale));
+  }
+
+  /** How long a side warms up for a row. */
+  double warmUp(Side side, Pace pace, boolean isFirst) {
+    if (pace.isFixed()) {
+      return pace.warmUp();
+    }
+    double wanted = Math.max(pace.warmUp(), isFirst ? firstWarmUp : 0);
+    return side.name().equals(Side.THEIRS) ? Math.min(theirWarmUp, wanted) : wanted;
   }
 
   double lifeWarmUp() {
@@ -63,24 +83,24 @@ final class Settings {
 
   /** For an operation that is repeated throughout a turn. */
   Pace steady() {
-    return steadyAfter(warmUp);
+    return new Pace(warmUp, false, seconds, pairs);
   }
 
   Pace steadyAfter(double warmUpSeconds) {
-    return new Pace(warmUpSeconds, seconds, pairs);
+    return new Pace(warmUpSeconds, true, seconds, pairs);
   }
 
   /** For work that takes as long as it takes. */
   Pace tasks() {
-    return new Pace(0, seconds, Math.min(pairs, MAX_ROUNDS));
+    return new Pace(0, true, seconds, Math.min(pairs, MAX_ROUNDS));
   }
 
   Pace young() {
-    return new Pace(0, youngSeconds, tasks().turns());
+    return new Pace(0, true, youngSeconds, tasks().turns());
   }
 
   /** For what cannot be repeated, or would take too long. */
   Pace once() {
-    return new Pace(0, 0, 1);
+    return new Pace(0, true, 0, 1);
   }
 }

@@ -47,9 +47,7 @@ final class SharedRows {
     Table wide = wide(settings.scaled(20_000));
     SharedRows rows =
         new SharedRows(new Group("shared", 1, settings), documents, security, orders, wide);
-    Operation ofPrices =
-        (collection, random) ->
-            collection.updateOne(PriceRows.anySecurity(prices, random), Updates.inc("seen", 1));
+    Operation ofPrices = PriceRows.counting(prices);
     Operation ofOrders = counting(orders);
 
     rows.rate(
