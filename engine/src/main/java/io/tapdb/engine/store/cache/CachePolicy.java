@@ -11,7 +11,8 @@ import io.tapdb.engine.store.Tables;
  * <pre>
  * access        | room is left | full; a page is idle | full of pages in use
  * --------------+--------------+----------------------+---------------------
- * SEEK          | KEEP         | KEEP 1 time in 16    | KEEP 1 time in 16
+ * RECORD        | KEEP         | KEEP 1 time in 16    | KEEP 1 time in 16
+ * SEEK          | KEEP         | KEEP                 | KEEP 1 time in 16
  * SCAN          | KEEP         | KEEP                 | PASS
  * OVERSIZE_SCAN | KEEP_AS_IDLE | PASS                 | PASS
  * </pre>
@@ -33,10 +34,12 @@ final class CachePolicy {
   private static final int RECORD_OVERHEAD_BYTES = Page.SLOT_BYTES + Long.BYTES;
 
   /** A scan has to meet so many gaps before it judges whether the pages between them help. */
-  private static final int GAPS_TO_JUDGE = 8;
+  private static final int GAPS_TO_JUDGE = 3;
 
   enum Access {
-    /** A single key, or the place where a scan of an index begins. */
+    /** A single record; its page is four times as large as an index's, and has far fewer keys. */
+    RECORD,
+    /** A single key of an index, or the place where a scan of one begins. */
     SEEK,
     /** A scan of records, or one of an index that goes on for another page's worth. */
     SCAN,
@@ -64,7 +67,8 @@ final class CachePolicy {
   /** The table above, for the miss with that number. */
   static Action onMiss(Access access, Room room, long miss) {
     return switch (access) {
-      case SEEK -> room == Room.FREE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
+      case RECORD -> room == Room.FREE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
+      case SEEK -> room != Room.IN_USE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
       case SCAN -> room != Room.IN_USE ? Action.KEEP : Action.PASS;
       case OVERSIZE_SCAN -> room == Room.FREE ? Action.KEEP_AS_IDLE : Action.PASS;
     };

@@ -66,11 +66,12 @@ public final class PageCache implements RecordCache {
   }
 
   private byte[] missed(Source source, int table, byte[] key, Directory directory) {
+    boolean isRecord = Tables.kind(table) == Tables.RECORDS;
     // the store's filters tell at once that a new key is missing, so an insert need not wait
-    if (source.isMemoryOnly() && Tables.kind(table) != Tables.RECORDS) {
+    if (source.isMemoryOnly() && !isRecord) {
       return source.read(table, key);
     }
-    Action action = onMiss(source, table, Access.SEEK);
+    Action action = onMiss(source, table, isRecord ? Access.RECORD : Access.SEEK);
     byte[] value = source.read(table, key);
     if (action != Action.PASS && (value == null || Run.takes(key, value))) {
       try (PageLoader loader = new PageLoader(pages, source, table, new Run())) {

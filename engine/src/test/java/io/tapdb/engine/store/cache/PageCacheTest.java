@@ -150,6 +150,15 @@ class PageCacheTest {
   }
 
   @Test
+  void anIndexTakesThePlaceOfIdleRecordsAtItsFirstMisses() throws IOException {
+    load(IDS, 1200, 30);
+    load(RECORDS, 2 * FILLING, LENGTH);
+    scene.scan(RECORDS, false);
+
+    assertThat(readAtRandom(IDS, 1200, 3000)).isLessThan(60);
+  }
+
+  @Test
   void aKeyInDemandGetsIntoACacheWhosePagesAreAllInUse() throws IOException {
     load(RECORDS, FILLING, LENGTH);
     load(OTHER_RECORDS, 1, LENGTH);
