@@ -111,8 +111,8 @@ with_memory() {
 
 # Adds the sizes of the heap's generations, unless the user's flags choose them or a collector.
 with_generations() {
-  local young=$((heap / 3)) first_young=10
-  if has_collector || [[ ${TAPDB_JAVA_OPTS:-} =~ -XX:New|-Xmn ]] || ((young <= first_young)); then
+  local young=$((heap / 3)) first_young=10 sizes='-XX:(New|MaxNewSize|MaxHeapSize)|-Xmn'
+  if has_collector || [[ ${TAPDB_JAVA_OPTS:-} =~ $sizes || ${_JAVA_OPTIONS:-} == *-Xm* ]] || ((young <= first_young)); then
     flags+=("-Xms$((heap < 64 ? heap : 64))m")
     return
   fi

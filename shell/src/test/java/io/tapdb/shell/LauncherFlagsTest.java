@@ -178,6 +178,13 @@ class LauncherFlagsTest {
     assertThat(run(script, Map.of("TAPDB_JAVA_OPTS", "-Xms1g")).getFirst()).doesNotContain("-Xmx");
   }
 
+  /** The JVM refuses to start with an initial heap above its limit. */
+  @Test
+  void aLimitThatTheLauncherCannotFollowGetsASmallInitialHeap() throws Exception {
+    assertThat(flags(LARGE_MACHINE + "TAPDB_JAVA_OPTS=-XX:MaxHeapSize=300m; ")).contains("-Xms64m");
+    assertThat(flags(LARGE_MACHINE + "_JAVA_OPTIONS=-Xmx300m; ")).contains("-Xms64m");
+  }
+
   private String toolFlags() throws Exception {
     return run(LARGE_MACHINE + "tool_flags; echo \"${flags[@]}\"", Map.of()).getFirst();
   }
