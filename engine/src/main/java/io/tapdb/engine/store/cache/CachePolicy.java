@@ -9,12 +9,13 @@ import io.tapdb.engine.store.Tables;
  * times as much as reading one entry, and evicts another page once the cache is full.
  *
  * <pre>
- * access        | room is left | full; a page is idle | full of pages in use
- * --------------+--------------+----------------------+---------------------
- * RECORD        | KEEP         | KEEP 1 time in 16    | KEEP 1 time in 16
- * SEEK          | KEEP         | KEEP                 | KEEP 1 time in 16
- * SCAN          | KEEP         | KEEP                 | PASS
- * OVERSIZE_SCAN | KEEP_AS_IDLE | PASS                 | PASS
+ * access          | room is left     | full; a page is idle | full of pages in use
+ * ----------------+------------------+----------------------+---------------------
+ * RECORD          | KEEP             | KEEP 1 time in 16    | KEEP 1 time in 16
+ * OVERSIZE_RECORD | KEEP 1 time in 4 | KEEP 1 time in 16    | KEEP 1 time in 16
+ * SEEK            | KEEP             | KEEP                 | KEEP 1 time in 16
+ * SCAN            | KEEP             | KEEP                 | PASS
+ * OVERSIZE_SCAN   | KEEP_AS_IDLE     | PASS                 | PASS
  * </pre>
  *
  * A page is idle if nobody has read it during as many misses as the cache has frames. So the cache
@@ -27,6 +28,7 @@ final class CachePolicy {
   static final int IDLE_EPOCHS = 32;
 
   private static final int SAMPLE = 16;
+  private static final int FILLING_SAMPLE = 4;
 
   /** As large as a block of the store's files. */
   private static final int RECORD_PAGE_BYTES = 4 * Frames.BYTES;
@@ -39,6 +41,8 @@ final class CachePolicy {
   enum Access {
     /** A single record; its page is four times as large as an index's, and has far fewer keys. */
     RECORD,
+    /** The same in a collection that is larger than the cache, where most reads keep missing. */
+    OVERSIZE_RECORD,
     /** A single key of an index, or the place where a scan of one begins. */
     SEEK,
     /** A scan of records, or one of an index that goes on for another page's worth. */
@@ -68,6 +72,8 @@ final class CachePolicy {
   static Action onMiss(Access access, Room room, long miss) {
     return switch (access) {
       case RECORD -> room == Room.FREE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
+      case OVERSIZE_RECORD ->
+          miss % (room == Room.FREE ? FILLING_SAMPLE : SAMPLE) == 0 ? Action.KEEP : Action.PASS;
       case SEEK -> room != Room.IN_USE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
       case SCAN -> room != Room.IN_USE ? Action.KEEP : Action.PASS;
       case OVERSIZE_SCAN -> room == Room.FREE ? Action.KEEP_AS_IDLE : Action.PASS;

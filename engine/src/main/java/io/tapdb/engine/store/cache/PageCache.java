@@ -71,7 +71,8 @@ public final class PageCache implements RecordCache {
     if (source.isMemoryOnly() && !isRecord) {
       return source.read(table, key);
     }
-    Action action = onMiss(source, table, isRecord ? Access.RECORD : Access.SEEK);
+    Access ofRecord = fits(source, table) ? Access.RECORD : Access.OVERSIZE_RECORD;
+    Action action = onMiss(source, table, isRecord ? ofRecord : Access.SEEK);
     byte[] value = source.read(table, key);
     if (action != Action.PASS && (value == null || Run.takes(key, value))) {
       try (PageLoader loader = new PageLoader(pages, source, table, new Run())) {
@@ -98,8 +99,11 @@ public final class PageCache implements RecordCache {
   }
 
   Access scanAccess(Source source, int table) {
-    boolean fits = source.totals(table).bytes() <= (long) pages.frames.capacity() * Frames.BYTES;
-    return fits ? Access.SCAN : Access.OVERSIZE_SCAN;
+    return fits(source, table) ? Access.SCAN : Access.OVERSIZE_SCAN;
+  }
+
+  private boolean fits(Source source, int table) {
+    return source.totals(table).bytes() <= (long) pages.frames.capacity() * Frames.BYTES;
   }
 
   @Override

@@ -140,6 +140,14 @@ class PageCacheTest {
   }
 
   @Test
+  void readsOfMoreThanTheCacheHoldsFillItGradually() throws IOException {
+    load(RECORDS, 10 * FILLING, LENGTH);
+    long misses = readAtRandom(RECORDS, 10 * FILLING, 40);
+
+    assertThat(scene.statistic("entries")).isEqualTo(misses / 4).isPositive();
+  }
+
+  @Test
   void aNewWorkingSetDisplacesAnOldOne() throws IOException {
     load(RECORDS, FILLING, LENGTH);
     load(OTHER_RECORDS, FILLING / 2, LENGTH);
