@@ -13,6 +13,7 @@ import org.bson.Document;
 /** One node with documents that are read and written by their keys. */
 final class DocumentRows {
   private static final int RANGE = 50;
+  private static final Query COUNT = Query.count("{rank: {$lt: 100}}");
 
   private DocumentRows() {}
 
@@ -78,7 +79,8 @@ final class DocumentRows {
     group.pointRead("read by the random key", table, 16, byKey).withGoal(1.5);
     group.query(
         "50 by a range of the random key", table, 4, range("key", RandomGenerator::nextLong));
-    group.scan("count with a filter", table, Query.count("{rank: {$lt: 100}}")).withGoal(1.5);
+    group.scan("count with a filter", table, COUNT).withGoal(1.5);
+    amongOthers(group, table, byKey);
     Row update = group.write("journaled update", table, 16, Documents.update(table));
     group.build("build an index", new Index(table, "rank", "{rank: 1}")).withGoal(2);
     group.memoryUnder(read);
@@ -86,6 +88,20 @@ final class DocumentRows {
         .task("kill -9 and restart, until a write", FailureRows.restart(update.measure()))
         .needing(table, Documents.INSERTS);
     return group;
+  }
+
+  /** The reads again, each as a {@link Mix}, on a node that also has the prices and the orders. */
+  private static void amongOthers(Group group, Table table, Query byKey) {
+    Settings settings = group.settings();
+    Index prices = PriceRows.indexed(settings);
+    Table orders = Shop.orders(settings, Shop.users(settings).size());
+    Operation write = Documents.update(table);
+    Mix counts = Mix.of(table, 1, COUNT, write);
+    Stream.of(
+            group.mixed("mixed, point read", Mix.of(table, 16, Query.one(table::any), write)),
+            group.mixed("mixed, read by the random key", Mix.of(table, 16, byKey, write)),
+            group.add("mixed, count with a filter", Row.Unit.SECONDS, settings.steady(), counts))
+        .forEach(row -> row.needing(table, prices, orders).withGoal(1.5));
   }
 
   private static Query range(String field, Function<RandomGenerator, Number> start) {
