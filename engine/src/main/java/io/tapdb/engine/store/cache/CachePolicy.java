@@ -80,6 +80,11 @@ final class CachePolicy {
     };
   }
 
+  /** Whether a page is idle; an index takes the place of a large one sooner, for its many keys. */
+  static boolean isIdle(Access access, int epochsUnread, int frames) {
+    return (long) epochsUnread * (access == Access.SEEK ? frames : 1) >= IDLE_EPOCHS;
+  }
+
   /** Whether to leave a collection to the store, since its usual record fits into no page. */
   static boolean hasHugeRecords(CollectionTotals totals) {
     return totals.bytes() > totals.records() * (Page.MAX_VALUE_BYTES / 2);

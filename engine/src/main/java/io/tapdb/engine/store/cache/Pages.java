@@ -62,15 +62,16 @@ final class Pages {
     if (access != Access.OVERSIZE_SCAN) {
       epoch = (int) (++misses / Math.max(1, frames.capacity() / CachePolicy.IDLE_EPOCHS));
     }
-    return CachePolicy.onMiss(access, room(), misses);
+    return CachePolicy.onMiss(access, room(access), misses);
   }
 
   /** Looks at one page, and leaves the hand on it if it is idle. */
-  private Room room() {
+  private Room room(Access access) {
     if (hasRoom() || all.isEmpty()) {
       return Room.FREE;
     }
-    if (epoch - all.get(hand % all.size()).lastUse >= CachePolicy.IDLE_EPOCHS) {
+    Page page = all.get(hand % all.size());
+    if (CachePolicy.isIdle(access, epoch - page.lastUse, page.frames.length)) {
       return Room.IDLE;
     }
     hand = random.nextInt(all.size());

@@ -167,6 +167,15 @@ class PageCacheTest {
   }
 
   @Test
+  void anIndexSoonTakesThePlaceOfRecordsThatAreReadNowAndThen() throws IOException {
+    load(IDS, 2400, 30);
+    load(RECORDS, 2 * FILLING, LENGTH);
+    readAtRandom(RECORDS, 2 * FILLING, 10_000);
+
+    assertThat(readAtRandom(IDS, 2400, 3000)).isLessThan(80);
+  }
+
+  @Test
   void aKeyInDemandGetsIntoACacheWhosePagesAreAllInUse() throws IOException {
     load(RECORDS, FILLING, LENGTH);
     load(OTHER_RECORDS, 1, LENGTH);
