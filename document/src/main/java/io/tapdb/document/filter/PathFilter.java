@@ -13,6 +13,9 @@ import java.util.List;
 
 /** A leaf of a filter: a test of the values at one path, or its negation. */
 public final class PathFilter implements Filter {
+  /** Longer arguments are compared only as they are written. */
+  private static final int SHORT_BYTES = 256;
+
   private final FieldPath path;
   private final PathWalk walk;
   private final WorkMeter meter;
@@ -47,6 +50,27 @@ public final class PathFilter implements Filter {
 
   /** Whether it has the same test, negated or not. */
   boolean testsLike(PathFilter other) {
+    return isWrittenLike(other) || acceptsLike(other);
+  }
+
+  /** Other constants may mean the same: 1 and 1.0, a list in another order, or by a collation. */
+  private boolean acceptsLike(PathFilter other) {
+    Intervals mine = acceptedValues();
+    Intervals others = mine == null ? null : other.acceptedValues();
+    return others != null && mine.cover(others) && others.cover(mine);
+  }
+
+  /** All that a short comparison or list accepts; null if intervals do not tell. */
+  private Intervals acceptedValues() {
+    boolean compares =
+        test instanceof Equality
+            || (test instanceof Comparison && !test.acceptsAnyArray())
+            || (test instanceof InList list && list.patterns().isEmpty());
+    Intervals values = compares && argument().length() <= SHORT_BYTES ? test.intervals() : null;
+    return values != null && values.isExact() ? values : null;
+  }
+
+  private boolean isWrittenLike(PathFilter other) {
     Value sole = soleValue();
     if (sole != null) {
       Value ofOther = other.soleValue();

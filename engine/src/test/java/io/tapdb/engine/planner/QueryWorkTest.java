@@ -240,6 +240,24 @@ class QueryWorkTest {
   }
 
   @Test
+  void aConditionIsKnownUnderOtherConstantsThatMeanTheSame() {
+    examines(
+        """
+        {$and: [{x: 1}, {x: {$ne: 1.0}}]} | 0 | 0 | 0
+        {$and: [{x: {$in: [1, 2]}}, {x: {$nin: [2, 1]}}]} | 0 | 0 | 0
+        {$and: [{name: 'Name1'}, {name: {$ne: 'NAME1'}}]} | 1 | 0 | 800
+        {$and: [{x: {$gte: 1}}, {x: {$not: {$gt: 1}}}]} | 80 | 0 | 800
+        """);
+    Collation caseless = Collation.of(Value.of(Json.parse("{locale: 'en', strength: 2}")));
+    examines(
+        """
+        {$and: [{name: 'Name1'}, {name: {$ne: 'NAME1'}}]} | 0 | 0 | 0
+        {$and: [{name: {$gt: 'Name1'}}, {name: {$not: {$gt: 'NAME1'}}}]} | 0 | 0 | 0
+        """,
+        request -> request.withCollation(caseless));
+  }
+
+  @Test
   void idsThatAnotherConditionRulesOutAreNotLookedUp() {
     examines(
         """
