@@ -274,8 +274,10 @@ final class PlanTrial {
         fetches
             ? Math.min(attempt.withoutDocument, candidate.window().likely().returnedOf(rows))
             : 0;
-    long spared = Math.min(returned, isChange ? late : late + stage.docsExamined());
-    double cost = 1 + stage.keysExamined() + DOCUMENT * (stage.docsExamined() + late - spared);
+    // a covered plan reads the documents of nulls, which lie together at one end of its index
+    long read = progress != Progress.FINISHED && candidate.isCovered() ? 0 : stage.docsExamined();
+    long spared = Math.min(returned, isChange ? late : late + read);
+    double cost = 1 + stage.keysExamined() + DOCUMENT * (read + late - spared);
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
     cost /= progress == Progress.NONE ? results + 1 : 1;
     return new Outcome(candidate, progress, results, reader.examined(), cost, stage);

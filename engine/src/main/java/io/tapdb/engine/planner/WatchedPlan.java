@@ -127,6 +127,11 @@ final class WatchedPlan implements PlanNode {
       untried = false;
       watching = !best.isFinal();
       tolerated = Math.max(tolerated, PlanTrial.GROWTH * waste);
+      if (current.hopesToEndEarly() && trial.hasScanAsRival(current) && spent < reader.records()) {
+        // a plan that is read beyond its limit gives way only to one that needs less than it has
+        // spent
+        tolerated = Math.min(tolerated, waste + reader.records() - spent);
+      }
       reader.after(tolerated - waste, this::look);
       if (winner != current) {
         current = winner;

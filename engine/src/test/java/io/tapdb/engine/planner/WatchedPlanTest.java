@@ -107,6 +107,31 @@ class WatchedPlanTest {
   }
 
   @Test
+  void anIndexOfArraysThatIsReadBeyondALaterLimitGivesWayAtTheCostOfAScan() {
+    engine.createIndex("{key: {x: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1}}");
+    String stages = "[{$project: {x: 1}}, {$match: {a: 1}}, {$sort: {x: 1}}, {$limit: 20}]";
+    for (int id = 3000; id < 3600; id += 200) {
+      ExaminedWork work = new ExaminedWork();
+      assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).isEmpty();
+      assertThat(work.keys + work.documents).as("of %d", id).isLessThanOrEqualTo(2L * id);
+      engine.insert(
+          IntStream.range(id, id + 200)
+              .mapToObj(i -> Json.parse("{_id: " + i + ", a: 1, b: 1}"))
+              .toList());
+    }
+  }
+
+  @Test
+  void theNullsAtTheStartOfACoveringIndexDoNotMakeAScanWin() {
+    engine.insert(
+        IntStream.range(3000, 3110).mapToObj(i -> Json.parse("{_id: " + i + "}")).toList());
+    String stages = "[{$match: {a: {$ne: 4}}}, {$group: {_id: '$a', n: {$sum: 1}}}]";
+    ExaminedWork work = new ExaminedWork();
+    assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(3000);
+    assertThat(work.documents).isLessThanOrEqualTo(110);
+  }
+
+  @Test
   void ofTwoIndexesThatBeginAlikeTheOneWithOneKeyForEachDocumentIsTaken() {
     engine.dropIndex("shop_1");
     engine.createIndex("{key: {shop: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1, x: 1}}");
