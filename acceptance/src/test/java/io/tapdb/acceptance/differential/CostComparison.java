@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.differential;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
@@ -37,6 +38,7 @@ final class CostComparison implements CostTolerance.Probe {
 
   private final ProfiledServer mongod;
   private final ProfiledServer tapdb;
+  private final Set<Workload.Index> hidden = new HashSet<>();
   private List<Workload.Index> indexes = List.of();
 
   CostComparison(ProfiledServer mongod, ProfiledServer tapdb) {
@@ -58,6 +60,11 @@ final class CostComparison implements CostTolerance.Probe {
   void hide(Workload.Index index, boolean isHidden) {
     mongod.hide(index, isHidden);
     tapdb.hide(index, isHidden);
+    if (isHidden) {
+      hidden.add(index);
+    } else {
+      hidden.remove(index);
+    }
   }
 
   /** Judges the last request, after the others have filled empty plan caches. */
@@ -99,10 +106,20 @@ final class CostComparison implements CostTolerance.Probe {
     }
     if (!results.agreeButForNulls(expected.reply(), found.reply())) {
       return results.agree(mongod.run(query.scanning()), found.reply())
+              || results.agree(withoutIndexes(request), found.reply())
           ? new Verdict("MongoDB's plan changes its answer", null)
           : wrong("MongoDB's", query, expected.reply(), found);
     }
     return judge(query, expected.cost(), found.cost());
+  }
+
+  /** MongoDB's reply from scans alone. A hint does not reach a union or a join. */
+  private BsonDocument withoutIndexes(BsonDocument request) {
+    List<Workload.Index> visible = indexes.stream().filter(not(hidden::contains)).toList();
+    visible.forEach(index -> mongod.hide(index, true));
+    BsonDocument reply = mongod.run(request);
+    visible.forEach(index -> mongod.hide(index, false));
+    return reply;
   }
 
   private Verdict judge(Query query, Cost expected, Cost found) {
