@@ -72,6 +72,17 @@ public record Candidate(
     return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
   }
 
+  /** Whether one of its indexes may have several keys of a document. */
+  boolean readsArrays() {
+    return hasArrays(rows);
+  }
+
+  private static boolean hasArrays(PlanNode step) {
+    return step.inputs().isEmpty()
+        ? step.index() != null && step.index().isMultikey()
+        : step.inputs().stream().anyMatch(Candidate::hasArrays);
+  }
+
   /** Whether its {@link #rows} come from index keys alone. */
   boolean findsByKeys() {
     return hasOnlyKeys(rows);

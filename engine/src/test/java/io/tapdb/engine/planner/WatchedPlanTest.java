@@ -132,6 +132,20 @@ class WatchedPlanTest {
   }
 
   @Test
+  void anIndexWhoseLaterKeysRepeatItsDocumentsDoesNotWinByItsFirstOnes() {
+    TestEngine other = new TestEngine();
+    other.insert(
+        IntStream.range(0, 3000)
+            .mapToObj(i -> "{_id: %d, x: %d, s: {a: 1, b: 1}}".formatted(i, i % 10 < 3 ? 1 : 0))
+            .map(Json::parse)
+            .toList());
+    other.createIndex("{key: {x: 1, 's.$**': 1}}");
+    ExaminedWork work = new ExaminedWork();
+    assertThat(work.find(other, TestEngine.query("{x: {$not: {$gte: 1}}}"))).hasSize(2100);
+    assertThat(work.keys + work.documents).isLessThanOrEqualTo(3000);
+  }
+
+  @Test
   void ofTwoIndexesThatBeginAlikeTheOneWithOneKeyForEachDocumentIsTaken() {
     engine.dropIndex("shop_1");
     engine.createIndex("{key: {shop: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1, x: 1}}");
