@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.acceptance.differential;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -59,10 +60,18 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
         .collect(Collectors.joining("+"));
   }
 
+  /** Each scan of the plan, spelt alike for both servers. */
+  List<String> scans() {
+    return parts().map(scan -> scan.replaceAll("[ \"]", "")).toList();
+  }
+
+  private Stream<String> parts() {
+    return Stream.of(plan.split(", (?=[A-Z])", -1));
+  }
+
   @Override
   public String toString() {
-    String scans =
-        Stream.of(plan.split(", (?=[A-Z])", -1)).distinct().collect(Collectors.joining(", "));
+    String scans = parts().distinct().collect(Collectors.joining(", "));
     return keys + " keys, " + documents + " documents, " + (sorts ? "sort, " : "") + scans;
   }
 }

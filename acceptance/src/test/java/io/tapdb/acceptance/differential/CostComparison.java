@@ -196,7 +196,12 @@ final class CostComparison implements CostTolerance.Probe {
   }
 
   @Override
+  public Cost costOnNode(BsonDocument request) {
+    return tapdb.measure(request).cost();
+  }
+
+  @Override
   public boolean costsTooMuch(BsonDocument request) {
-    return tapdb.measure(request).cost().excessOver(mongod.measure(request).cost()).isPresent();
+    return costOnNode(request).excessOver(mongod.measure(request).cost()).isPresent();
   }
 }

@@ -30,6 +30,11 @@ class CostJudgingTest {
     }
 
     @Override
+    public Cost costOnNode(BsonDocument request) {
+      return new Cost(2000, 2000, false, "IXSCAN {\"a\": 1}");
+    }
+
+    @Override
     public boolean costsTooMuch(BsonDocument request) {
       return isCostly;
     }
@@ -110,6 +115,30 @@ class CostJudgingTest {
             new Cost(1000, 900, false, "IXSCAN {\"a\": 1}"),
             new Further(nulls, isCostlyWithoutLimit));
     assertThat(CostTolerance.covering(excess).orElse("none")).contains(word);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          limit: 1                        | IXSCAN { b: 1 }                  | a | 900  | true
+          limit: 1, sort: {c: 1}          | IXSCAN { a: 1 }, IXSCAN { a: 1 } | a | 900  | true
+          limit: 1                        | IXSCAN { a: 1 }                  | a | 900  | false
+          limit: 1, sort: {c: 1, _id: 1}  | IXSCAN { b: 1 }                  | a | 900  | false
+          limit: 1                        | IXSCAN { b: 1 }                  | a | 2000 | false
+          limit: 1                        | IXSCAN { b: 1 }                  | c | 900  | false
+          skip: 1                         | IXSCAN { b: 1 }                  | a | 900  | false
+          """)
+  void onlyAGoodPlanThatStopsEarlyInAnotherOrderIsUnlucky(
+      String options, String ofMongod, String index, long keys, boolean isUnlucky) {
+    CostTolerance.Excess excess =
+        new CostTolerance.Excess(
+            new Query(BsonDocument.parse("{find: 'c', " + options + "}")),
+            new Cost(10, 10, false, ofMongod),
+            new Cost(keys, keys, false, "IXSCAN {\"" + index + "\": 1}"),
+            new Further(0, false));
+    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(isUnlucky);
   }
 
   @Test

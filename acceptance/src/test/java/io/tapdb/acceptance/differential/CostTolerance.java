@@ -24,6 +24,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     /** The definitions of all indexes. */
     List<BsonDocument> indexes();
 
+    Cost costOnNode(BsonDocument request);
+
     boolean costsTooMuch(BsonDocument request);
 
     boolean costsTooMuchWithoutCache(BsonDocument request);
@@ -41,6 +43,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance(
               "An index with a collation serves no pattern", CostTolerance::readsAllStrings),
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
+          new CostTolerance("So it is if the two read other", CostTolerance::meetsMatchesLater),
           new CostTolerance(
               "A wildcard index notes the paths with arrays in 64 bits",
               CostTolerance::sharesBitOfArrays),
@@ -232,6 +235,24 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && (query.writesOne()
             || query.stages().stream().anyMatch(CostTolerance::matchesByOr)
             || (excess.mongod.plan().equals("COLLSCAN") && excess.tapdb.keys() > 0))
+        && !excess.probe.costsTooMuch(query.unlimited());
+  }
+
+  /**
+   * The two read their keys in different orders, which no sort of theirs decides. TapDB has stopped
+   * early, in a plan that finds all matches at no excess.
+   */
+  private static boolean meetsMatchesLater(Excess excess) {
+    Query query = excess.query;
+    Cost mongod = excess.mongod;
+    Cost tapdb = excess.tapdb;
+    boolean differInOrder = mongod.scans().size() > 1 || !mongod.scans().equals(tapdb.scans());
+    if (!query.limitsAmongEquals() || !differInOrder || tapdb.sorts() || tapdb.keys() == 0) {
+      return false;
+    }
+    Cost ofAll = excess.probe.costOnNode(query.unlimited());
+    return ofAll.plan().equals(tapdb.plan())
+        && ofAll.keys() > tapdb.keys()
         && !excess.probe.costsTooMuch(query.unlimited());
   }
 

@@ -82,6 +82,19 @@ record Query(BsonDocument request) {
         .anyMatch("$limit"::equals);
   }
 
+  /** Whether a limit ends it, and no sort before that tells all documents apart. */
+  boolean limitsAmongEquals() {
+    for (BsonDocument stage : stages()) {
+      if (stage.containsKey("$limit")) {
+        return true;
+      } else if (stage.get("$sort") instanceof BsonDocument sort
+          && sort.keySet().stream().anyMatch(Shop.UNIQUE::contains)) {
+        return false;
+      }
+    }
+    return false;
+  }
+
   /** Another command on the same collection, with the same collation. */
   BsonDocument as(String command, String filterName, BsonDocument filter) {
     BsonDocument other =
