@@ -26,8 +26,6 @@ import java.util.function.Predicate;
 public record PushedDownFind(
     Filter filter, SortPattern sort, long skip, long limit, Dependencies needed, Pipeline rest) {
 
-  private static final int FIRST_BATCH = 101;
-
   static PushedDownFind of(List<Stage> arranged) {
     List<Stage> stages = metadataAfterFind(arranged);
     int at = 0;
@@ -75,12 +73,11 @@ public record PushedDownFind(
   }
 
   /**
-   * How many of the sorted documents are likely to be enough for a later limit; 0 if there is none.
-   * The stages before it may drop rows, so it is never less than a first batch.
+   * How many of the sorted documents may be enough for a later limit; 0 if there is none. More are
+   * read if the stages before it drop rows.
    */
   public long expectedRows() {
-    long later = sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
-    return later == 0 ? 0 : Math.max(later, FIRST_BATCH);
+    return sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
   }
 
   /** Whether every document that matches goes to the remaining stages. */

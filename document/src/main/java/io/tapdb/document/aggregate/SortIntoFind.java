@@ -69,13 +69,17 @@ final class SortIntoFind {
   }
 
   /**
-   * The first limit from that place on; 0 if there is none, or a stage before it reads all rows.
+   * The first limit from that place on, with the rows skipped before it; 0 if there is none, or a
+   * stage before it reads all rows.
    */
   static long laterLimit(List<Stage> stages, int from) {
+    double skipped = 0;
     for (Stage stage : stages.subList(from, stages.size())) {
       if (!handlesEachRow(stage) && !streams(stage)) {
-        return stage instanceof Limit limit ? limit.count() : 0;
+        // the cast ends at the largest number, where a sum of longs would overflow
+        return stage instanceof Limit limit ? (long) (skipped + limit.count()) : 0;
       }
+      skipped += stage instanceof Skip skip ? skip.count() : 0;
     }
     return 0;
   }

@@ -127,16 +127,23 @@ final class WatchedPlan implements PlanNode {
       untried = false;
       watching = !best.isFinal();
       tolerated = Math.max(tolerated, PlanTrial.GROWTH * waste);
-      if (current.hopesToEndEarly() && trial.hasScanAsRival(current) && spent < reader.records()) {
-        // a plan that is read beyond its limit gives way only to one that needs less than it has
-        // spent
-        tolerated = Math.min(tolerated, waste + reader.records() - spent);
+      if (winner == current && current.hopesToEndEarly()) {
+        tolerated = Math.min(tolerated, waste + untilNextLook(spent));
       }
       reader.after(tolerated - waste, this::look);
       if (winner != current) {
         current = winner;
         throw new OutOfWork();
       }
+    }
+
+    /**
+     * A plan that is read beyond a later limit gives way only to one that needs less than it has
+     * spent. So it is looked at when that has doubled, and when it is enough for a scan.
+     */
+    private long untilNextLook(long spent) {
+      long untilScan = trial.hasScanAsRival(current) ? reader.records() - spent : 0;
+      return untilScan > 0 ? Math.min(spent, untilScan) : spent;
     }
 
     @Override

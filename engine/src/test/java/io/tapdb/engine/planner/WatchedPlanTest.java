@@ -146,6 +146,21 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aCachedSkipScanGivesWayToAnIndexThatSoonReachesALaterLimit() {
+    engine.createIndex("{key: {x: 1, b: -1}}");
+    engine.dropIndex("b_1");
+    for (int step : List.of(150, 30)) {
+      List<Integer> values = IntStream.range(0, 3000 / step).mapToObj(i -> i * step).toList();
+      String stages =
+          "[{$match: {b: {$in: %s}}}, {$unwind: '$shop'}, {$sort: {_id: -1}}, {$limit: 10}, {$count: 'n'}]"
+              .formatted(values);
+      ExaminedWork work = new ExaminedWork();
+      assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(1);
+      assertThat(work.keys).as("every %d", step).isLessThan(step == 30 ? 350 : 500);
+    }
+  }
+
+  @Test
   void ofTwoIndexesThatBeginAlikeTheOneWithOneKeyForEachDocumentIsTaken() {
     engine.dropIndex("shop_1");
     engine.createIndex("{key: {shop: 1, '$**': 1}, wildcardProjection: {a: 1, b: 1, x: 1}}");

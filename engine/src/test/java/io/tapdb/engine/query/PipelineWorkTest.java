@@ -180,6 +180,9 @@ class PipelineWorkTest {
     }
     examines(
         "{$match: {g: {$gte: 0}}}, {$sort: {at: 1}}, {$unwind: '$t'}, {$limit: 4} | 4 | 361 | 3");
+    examines(
+        "{$match: {a: {$gte: 200}}}, {$sort: {u: -1}}, {$unwind: '$t'}, {$skip: 398}, {$limit: 4}"
+            + " | 2 | 201 | 200");
   }
 
   @Test
