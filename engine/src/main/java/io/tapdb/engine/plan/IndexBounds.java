@@ -79,6 +79,19 @@ public final class IndexBounds {
             .build();
   }
 
+  /**
+   * Whether a document may have several of its keys: a field with arrays has not just one value.
+   */
+  public boolean mayRepeatDocuments() {
+    for (int i = 0; i < fields.size() && index.isMultikey(); i++) {
+      Intervals keys = fields.get(i);
+      if (index.isMultikey(i) && (keys == null || keys.list().size() > 1 || !keys.arePoints())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private byte[] before(Doc key, WorkMeter meter) {
     KeyWriter bound = new KeyWriter();
     FieldCursor value = key.fields();

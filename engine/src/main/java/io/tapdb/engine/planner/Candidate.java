@@ -72,15 +72,15 @@ public record Candidate(
     return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
   }
 
-  /** Whether one of its indexes may have several keys of a document. */
-  boolean readsArrays() {
-    return hasArrays(rows);
+  /** Whether one of its scans may meet several keys of a document. */
+  boolean mayRepeatDocuments() {
+    return mayRepeat(rows);
   }
 
-  private static boolean hasArrays(PlanNode step) {
-    return step.inputs().isEmpty()
-        ? step.index() != null && step.index().isMultikey()
-        : step.inputs().stream().anyMatch(Candidate::hasArrays);
+  private static boolean mayRepeat(PlanNode step) {
+    return step instanceof IndexScan scan
+        ? scan.bounds().mayRepeatDocuments()
+        : step.inputs().stream().anyMatch(Candidate::mayRepeat);
   }
 
   /** Whether its {@link #rows} come from index keys alone. */

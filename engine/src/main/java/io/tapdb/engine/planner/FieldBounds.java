@@ -217,6 +217,21 @@ final class FieldBounds {
                 .noneMatch(bounds::overlap));
   }
 
+  /** Whether a hashed field, which has no arrays, is bounded by a single value at that path. */
+  boolean hashOneValue(FieldPath path) {
+    for (int i = 0; i < fields.size(); i++) {
+      for (Predicates.Predicate each : isHashed(i) ? of(i) : List.<Predicates.Predicate>of()) {
+        Intervals values = each.intervals();
+        if (each.path().text().equals(path.text())
+            && values.list().size() == 1
+            && values.arePoints()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** Whether every document in the index meets that condition of the query. */
   boolean isImplied(Filter condition, WorkMeter meter) {
     return index.isPartial()
@@ -232,6 +247,9 @@ final class FieldBounds {
   /** Adds the conjuncts that a key within the bounds proves. */
   void addProven(Set<Filter> proven) {
     for (int i = 0; i < fields.size(); i++) {
+      if (asksOnlyForValue(fields.get(i).reason())) {
+        proven.add(fields.get(i).reason());
+      }
       for (Predicates.Predicate each : of(i)) {
         if (index.fields().get(i).form() == IndexField.Form.VALUE
             && (keysOf(each, i, fields.get(i).flat()).isExact() || isProvenByAnyKey(each))) {
@@ -239,6 +257,14 @@ final class FieldBounds {
         }
       }
     }
+  }
+
+  /** Any key of a wildcard index at or below the path of such a conjunct proves it. */
+  private static boolean asksOnlyForValue(Filter reason) {
+    return reason instanceof PathFilter leaf
+        && leaf.operator().equals("$exists")
+        && !leaf.isNegated()
+        && firstNumber(leaf.path()) < 0;
   }
 
   /** A sparse index of one field has keys only of the documents in which that exists. */

@@ -159,15 +159,12 @@ final class IndexChoice {
 
   /**
    * Whether it can be expected to beat a scan of the collection. A negation only leaves some values
-   * out, and a range in arrays, or no bounds at all there, may have many keys of each document. The
-   * ranges of the branches of an {@code $or} may add up to all values.
+   * out, and all but a single value in arrays may have many keys of each document. The ranges of
+   * the branches of an {@code $or} may add up to all values.
    */
   boolean isNarrow() {
-    for (int i = 0; i < index.fields().size() && index.isMultikey(); i++) {
-      Intervals elements = fields.of(i).isEmpty() ? null : bounds.fields().get(i);
-      if (index.isMultikey(i) && (elements == null || !elements.arePoints())) {
-        return false;
-      }
+    if (bounds.mayRepeatDocuments()) {
+      return false;
     }
     for (int i = 0; i < index.fields().size() && bounds.fields().get(i) != null; i++) {
       if (!fields.of(i).isEmpty()) {
@@ -263,7 +260,7 @@ final class IndexChoice {
     int at = split;
     for (SortPattern.Part part : sort.parts()) {
       int field = sortable(part.path());
-      if (field >= 0 && bounds.isConstant(field)) {
+      if (field >= 0 ? bounds.isConstant(field) : fields.hashOneValue(part.path())) {
         continue;
       }
       while (at < field && bounds.isConstant(at)) {

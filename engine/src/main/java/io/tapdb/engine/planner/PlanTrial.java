@@ -277,9 +277,8 @@ final class PlanTrial {
     // a covered plan reads the documents of nulls, which lie together at one end of its index
     long read = progress != Progress.FINISHED && candidate.isCovered() ? 0 : stage.docsExamined();
     long spared = Math.min(returned, isChange ? late : late + read);
-    // the first keys of a wide range in arrays are of new documents, the later ones repeat them
-    boolean repeats =
-        progress != Progress.FINISHED && hasScanAsRival(candidate) && candidate.readsArrays();
+    // the first keys in arrays are of new documents, the later ones repeat them
+    boolean repeats = progress != Progress.FINISHED && candidate.mayRepeatDocuments();
     double cost = 1 + (repeats ? 2 : 1) * stage.keysExamined() + DOCUMENT * (read + late - spared);
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
     cost /= progress == Progress.NONE ? results + 1 : 1;

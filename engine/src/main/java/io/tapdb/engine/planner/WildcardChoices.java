@@ -28,7 +28,7 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
   private static final int MAX_PATHS = 16;
 
   /**
-   * Bounds that prove no condition.
+   * Bounds that prove no condition but {@code $exists}.
    *
    * @param values null if conditions bound them, or nothing does
    * @param reason the conjunct that asks for these keys, or null

@@ -16,6 +16,7 @@ import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -132,6 +133,43 @@ class QueryWorkTest {
     FindRequest request = TestEngine.query("{gone: {$exists: true}}");
     assertThat(engine.engine().reads().count(request, work)).isEqualTo(800);
     assertThat(work.documents).isZero();
+  }
+
+  @Test
+  void aWildcardIndexCountsWhatExistsWithoutDocuments() {
+    index("{'$**': 1}");
+    engine.insert(
+        Stream.of("{rare: {a: 1, b: 2}}", "{rare: []}", "{rare: [[{a: 1}]]}", "{'rare.a': 1}")
+            .map(Json::parse)
+            .toList());
+    Map.of("rare", 11, "rare.a", 1)
+        .forEach(
+            (path, count) -> {
+              String stages = "[{$match: {'" + path + "': {$exists: true}}}, {$count: 'n'}]";
+              ExaminedWork work = new ExaminedWork();
+              assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING)))
+                  .containsExactly(Json.parse("{n: " + count + "}").toString());
+              assertThat(work.documents).as(path).isZero();
+            });
+  }
+
+  @Test
+  void aHashedIndexNeedsNoSortByTheFieldOfItsEquality() {
+    index("{zone: 'hashed'}");
+    engine.insert(List.of(Json.parse("{_id: -1, zone: 1.5}")));
+    for (String filter :
+        List.of("{zone: 1}", "{zone: {$in: [1, 1.5]}}", "{zone: {$exists: true, $lt: 2}}")) {
+      FindRequest request = top(1, "{zone: -1}").apply(TestEngine.query(filter));
+      ExaminedWork work = new ExaminedWork();
+      String first = work.find(engine, request).getFirst();
+      assertThat(first.contains("1.5")).isEqualTo(work.sorts).isEqualTo(filter.contains("$"));
+    }
+  }
+
+  @Test
+  void aListOfValuesThatShareTheirArraysCompetesWithAScan() {
+    index("{'items.k': 1}");
+    examines("{'items.k': {$in: [0, 1, 9]}} | 800 | 0 | 800");
   }
 
   @Test

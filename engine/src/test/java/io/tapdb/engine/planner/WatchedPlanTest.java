@@ -136,13 +136,21 @@ class WatchedPlanTest {
     TestEngine other = new TestEngine();
     other.insert(
         IntStream.range(0, 3000)
-            .mapToObj(i -> "{_id: %d, x: %d, s: {a: 1, b: 1}}".formatted(i, i % 10 < 3 ? 1 : 0))
+            .mapToObj(
+                i ->
+                    "{_id: %d, x: %d, s: {a: %d, b: 1}}"
+                        .formatted(i, i % 10 < 3 ? 1 : 0, i < 20 ? 2 : 1))
             .map(Json::parse)
             .toList());
     other.createIndex("{key: {x: 1, 's.$**': 1}}");
     ExaminedWork work = new ExaminedWork();
     assertThat(work.find(other, TestEngine.query("{x: {$not: {$gte: 1}}}"))).hasSize(2100);
     assertThat(work.keys + work.documents).isLessThanOrEqualTo(3000);
+
+    other.createIndex("{key: {x: 1}}");
+    work = new ExaminedWork();
+    assertThat(work.find(other, TestEngine.query("{x: 0, 's.a': {$not: {$gt: 1}}}"))).hasSize(2086);
+    assertThat(work.keys).isLessThanOrEqualTo(2101);
   }
 
   @Test
