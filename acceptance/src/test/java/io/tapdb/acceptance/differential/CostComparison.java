@@ -201,6 +201,12 @@ final class CostComparison implements CostTolerance.Probe {
   }
 
   @Override
+  public Cost costOnMongodWithoutCache(BsonDocument request) {
+    mongod.forgetPlans();
+    return mongod.measure(request).cost();
+  }
+
+  @Override
   public boolean costsTooMuch(BsonDocument request) {
     return costOnNode(request).excessOver(mongod.measure(request).cost()).isPresent();
   }

@@ -35,6 +35,11 @@ class CostJudgingTest {
     }
 
     @Override
+    public Cost costOnMongodWithoutCache(BsonDocument request) {
+      throw new AssertionError("there is no partial index");
+    }
+
+    @Override
     public boolean costsTooMuch(BsonDocument request) {
       return isCostly;
     }
@@ -123,9 +128,9 @@ class CostJudgingTest {
       textBlock =
           """
           limit: 1                        | IXSCAN { b: 1 }                  | a | 900  | true
-          limit: 1, sort: {c: 1}          | IXSCAN { a: 1 }, IXSCAN { a: 1 } | a | 900  | true
+          limit: 1, sort: {kind: 1}       | IXSCAN { a: 1 }, IXSCAN { a: 1 } | a | 900  | true
           limit: 1                        | IXSCAN { a: 1 }                  | a | 900  | false
-          limit: 1, sort: {c: 1, _id: 1}  | IXSCAN { b: 1 }                  | a | 900  | false
+          limit: 1, sort: {total: 1}      | IXSCAN { b: 1 }                  | a | 900  | false
           limit: 1                        | IXSCAN { b: 1 }                  | a | 2000 | false
           limit: 1                        | IXSCAN { b: 1 }                  | c | 900  | false
           skip: 1                         | IXSCAN { b: 1 }                  | a | 900  | false

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.engine.index.WildcardKeys;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
 
     Cost costOnNode(BsonDocument request);
 
+    Cost costOnMongodWithoutCache(BsonDocument request);
+
     boolean costsTooMuch(BsonDocument request);
 
     boolean costsTooMuchWithoutCache(BsonDocument request);
@@ -42,6 +45,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               "A partial index for null also holds", CostTolerance::testsForUndefined),
           new CostTolerance(
               "An index with a collation serves no pattern", CostTolerance::readsAllStrings),
+          new CostTolerance("Nor does it cover", CostTolerance::lacksTypesOfNumbers),
+          new CostTolerance("A list of values gives an order only", CostTolerance::mergesAnywhere),
+          new CostTolerance("MongoDB may keep a cached plan", CostTolerance::keepsPartialIndex),
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
           new CostTolerance("So it is if the two read other", CostTolerance::meetsMatchesLater),
           new CostTolerance(
@@ -80,11 +86,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     boolean skipsKeys = mongod.plan().contains("DISTINCT_SCAN");
     String returned = returned(query);
     List<BsonDocument> nulls =
-        INDEXED
-            .matcher(mongod.plan())
-            .results()
-            .map(found -> found.group(1))
-            .filter(path -> Pattern.compile("[ {$\"]" + path + "[:\"]").matcher(returned).find())
+        fieldsOf(mongod.plan()).stream()
+            .filter(path -> mentions(returned, path))
             .flatMap(
                 path ->
                     Stream.of("null", "[]", "{$exists: false}")
@@ -207,6 +210,56 @@ record CostTolerance(String quote, Predicate<Excess> test) {
             .anyMatch(filter -> filter.containsValue(BsonNull.VALUE));
   }
 
+  /** TapDB has read the document of each key of the index with a collation that MongoDB reads. */
+  private static boolean lacksTypesOfNumbers(Excess excess) {
+    Cost tapdb = excess.tapdb;
+    return excess.mongod.documents() == 0
+        && tapdb.documents() <= tapdb.keys()
+        && tapdb.scans().equals(excess.mongod.scans())
+        && tapdb.sorts() == excess.mongod.sorts()
+        && fieldsOf(excess.mongod.plan()).stream()
+            .filter(Shop.NUMBERS::contains)
+            .anyMatch(path -> mentions(returned(excess.query), path))
+        && tapdb.keys() <= excess.mongod.keys()
+        && indexesOfMongod(excess).anyMatch(index -> index.containsKey("collation"));
+  }
+
+  /** MongoDB has merged a scan for each equality in an expression, and TapDB has sorted one. */
+  private static boolean mergesAnywhere(Excess excess) {
+    List<String> merged = excess.mongod.scans();
+    String filter = Values.text(excess.query.filter());
+    return merged.size() > 1
+        && List.copyOf(Set.copyOf(merged)).equals(excess.tapdb.scans())
+        && excess.tapdb.sorts()
+        && !excess.mongod.sorts()
+        && fieldsOf(excess.mongod.plan()).stream()
+            .distinct()
+            .dropWhile(path -> mentions(filter, path))
+            .anyMatch(path -> filter.contains("$or: [{$eq: [\"$" + path + "\""));
+  }
+
+  private static List<String> fieldsOf(String plan) {
+    return INDEXED.matcher(plan).results().map(found -> found.group(1)).toList();
+  }
+
+  private static boolean mentions(String text, String path) {
+    return Pattern.compile("[ {$\"]" + path + "[:\"]").matcher(text).find();
+  }
+
+  /** MongoDB has used a partial index, and needs enough once it plans for the request's values. */
+  private static boolean keepsPartialIndex(Excess excess) {
+    List<String> scans = excess.mongod.scans();
+    return excess.query.stages().stream().anyMatch(CostTolerance::matchesByOr)
+        && excess.probe.indexes().stream()
+            .filter(index -> index.containsKey("partialFilterExpression"))
+            .map(index -> "IXSCAN" + Values.text(index.get("key")).replaceAll("[ \"]", ""))
+            .anyMatch(scans::contains)
+        && excess
+            .tapdb
+            .excessOver(excess.probe.costOnMongodWithoutCache(excess.query.request()))
+            .isEmpty();
+  }
+
   private static boolean readsAllStrings(Excess excess) {
     return excess.tapdb.plan().equals("COLLSCAN")
         && Values.text(excess.query.filter()).contains("/^")
@@ -214,8 +267,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   }
 
   private static Stream<BsonDocument> indexesOfMongod(Excess excess) {
-    List<String> fields =
-        INDEXED.matcher(excess.mongod.plan()).results().map(found -> found.group(1)).toList();
+    List<String> fields = fieldsOf(excess.mongod.plan());
     return excess.probe.indexes().stream()
         .filter(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields));
   }

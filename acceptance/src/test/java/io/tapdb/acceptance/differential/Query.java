@@ -82,13 +82,13 @@ record Query(BsonDocument request) {
         .anyMatch("$limit"::equals);
   }
 
-  /** Whether a limit ends it, and no sort before that tells all documents apart. */
+  /** Whether a limit ends it, and a sort before that leaves a large part of the documents tied. */
   boolean limitsAmongEquals() {
     for (BsonDocument stage : stages()) {
       if (stage.containsKey("$limit")) {
         return true;
       } else if (stage.get("$sort") instanceof BsonDocument sort
-          && sort.keySet().stream().anyMatch(Shop.UNIQUE::contains)) {
+          && !Shop.FEW_VALUES.containsAll(sort.keySet())) {
         return false;
       }
     }

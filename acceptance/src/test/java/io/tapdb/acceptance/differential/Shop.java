@@ -26,6 +26,13 @@ final class Shop {
   /** No two orders, archived or not, have the same value in one of these. */
   static final Set<String> UNIQUE = Set.of("_id", "at");
 
+  /** A quarter of the orders, or more, have the same value in one of these. */
+  static final Set<String> FEW_VALUES =
+      Set.of("tenant", "status", "kind", "active", "deleted", "coupon", "locked", "address.city");
+
+  static final Set<String> NUMBERS =
+      Set.of("_id", "tenant", "kind", "user", "total", "address.zip");
+
   /** Different values of these can be equal in a sort. Requests rename any field to y. */
   static final Pattern MAY_BE_ARRAY = Pattern.compile("(tags|scores|items|mixed|y).*");
 
