@@ -18,10 +18,11 @@ import io.tapdb.engine.store.Tables;
  * OVERSIZE_SCAN   | KEEP_AS_IDLE     | PASS                 | PASS
  * </pre>
  *
- * A page is idle if nobody has read it during as many misses as the cache has frames. So the cache
- * keeps a stable part of data that exceed it, a key in demand gets in soon, and a new working set
- * displaces an old one. The misses of an oversize scan do not count, so it displaces nothing. A
- * scan that has stepped over hundreds of removed entries always keeps them, as an empty page.
+ * A page is idle if nobody has read it during as many misses as the cache has frames; for a SEEK,
+ * divided by its own frames. So the cache keeps a stable part of data that exceed it, a key in
+ * demand gets in soon, and a new working set displaces an old one. The misses of an oversize scan
+ * do not count, so it displaces nothing. A scan that has stepped over hundreds of removed entries
+ * always keeps them, as an empty page.
  */
 final class CachePolicy {
   /** Time passes in epochs of misses; a page is idle after so many. */
@@ -80,7 +81,7 @@ final class CachePolicy {
     };
   }
 
-  /** Whether a page is idle; an index takes the place of a large one sooner, for its many keys. */
+  /** An index takes the place of a large page sooner, since its own pages have far more keys. */
   static boolean isIdle(Access access, int epochsUnread, int frames) {
     return (long) epochsUnread * (access == Access.SEEK ? frames : 1) >= IDLE_EPOCHS;
   }
