@@ -9,6 +9,7 @@ import io.tapdb.engine.plan.SeriesMerge;
 import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.SortRows;
+import io.tapdb.engine.plan.Union;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -72,7 +73,7 @@ public record Candidate(
     return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
   }
 
-  /** Whether one of its scans may meet several keys of a document. */
+  /** Whether it may meet several keys of a document: in arrays, or in the branches of a union. */
   boolean mayRepeatDocuments() {
     return mayRepeat(rows);
   }
@@ -80,7 +81,7 @@ public record Candidate(
   private static boolean mayRepeat(PlanNode step) {
     return step instanceof IndexScan scan
         ? scan.bounds().mayRepeatDocuments()
-        : step.inputs().stream().anyMatch(Candidate::mayRepeat);
+        : step instanceof Union || step.inputs().stream().anyMatch(Candidate::mayRepeat);
   }
 
   /** Whether its {@link #rows} come from index keys alone. */

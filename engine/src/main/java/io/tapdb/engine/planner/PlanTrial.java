@@ -277,7 +277,7 @@ final class PlanTrial {
     // a covered plan reads the documents of nulls, which lie together at one end of its index
     long read = progress != Progress.FINISHED && candidate.isCovered() ? 0 : stage.docsExamined();
     long spared = Math.min(returned, isChange ? late : late + read);
-    // the first keys in arrays are of new documents, the later ones repeat them
+    // the first keys are all of new documents, so they do not show what the later ones cost
     boolean repeats = progress != Progress.FINISHED && candidate.mayRepeatDocuments();
     double cost = 1 + (repeats ? 2 : 1) * stage.keysExamined() + DOCUMENT * (read + late - spared);
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;

@@ -154,6 +154,12 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aUnionWhoseLaterBranchRepeatsTheFirstDoesNotWinByThatOne() {
+    ExaminedWork work = run("{$or: [{a: {$gte: 1820}}, {a: {$gte: 1800}, x: 7}]}");
+    assertThat(work.keys + work.documents).isLessThanOrEqualTo(2400);
+  }
+
+  @Test
   void aCachedSkipScanGivesWayToAnIndexThatSoonReachesALaterLimit() {
     engine.createIndex("{key: {x: 1, b: -1}}");
     engine.dropIndex("b_1");
