@@ -33,7 +33,8 @@ public final class MovedFilters {
 
   /**
    * The conditions that cannot fail among those that a filter joins: the operands of {@code $expr:
-   * {$and: […]}}, or the negation of each branch of a {@code $nor}. Other filters have none.
+   * {$and: […]}} or what they imply, or the negation of each branch of a {@code $nor}. Other
+   * filters have none.
    */
   public static List<Filter> operands(Filter filter, WorkMeter meter) {
     List<Filter> parts = new ArrayList<>();
@@ -65,9 +66,29 @@ public final class MovedFilters {
   private static void split(Value text, ExpressionFilter whole, List<Filter> parts) {
     if (isAnd(text)) {
       text.doc().get("$and").doc().values().forEach(each -> split(each, whole, parts));
-    } else if (neverFails(text, whole)) {
-      parts.add(whole.with(text));
+      return;
     }
+    Value implied = neverFails(text, whole) ? text : safePart(text, whole);
+    if (implied != null) {
+      parts.add(whole.with(implied));
+    }
+  }
+
+  /** An expression that cannot fail, and is true wherever this one is; null if there is none. */
+  private static Value safePart(Value text, ExpressionFilter of) {
+    if (!isAnd(text) && !(text.isDocument() && text.doc().get("$or").isArray())) {
+      return neverFails(text, of) ? text : null;
+    }
+    String operator = text.doc().firstName();
+    List<Value> operands = text.doc().get(operator).doc().values();
+    List<Value> safe =
+        operands.stream().map(each -> safePart(each, of)).filter(Objects::nonNull).toList();
+    if (safe.size() < operands.size() && (safe.isEmpty() || !isAnd(text))) {
+      return null;
+    }
+    DocWriter implied = new DocWriter().openArray(operator);
+    safe.forEach(implied::add);
+    return Value.of(implied.close().build());
   }
 
   /**

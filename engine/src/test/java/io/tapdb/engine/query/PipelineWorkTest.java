@@ -92,6 +92,8 @@ class PipelineWorkTest {
         {$set: {k: "$s.x"}}, {$match: {k: 4}} | 2 | 3 | 2
         {$project: {k: {z: "$a"}}}, {$match: {"k.z": 4}} | 2 | 3 | 2
         {$set: {k: 1}}, {$match: {$expr: {$and: [{$add: ["$k", 1]}, {$eq: ["$a", 4]}]}}} | 2 | 3 | 2
+        {$unwind: "$t"}, {$match: {$expr: {$and: ["$t", {$or: [{$eq: ["$a", 5]}, {$and: [{$eq: ["$a", 4]}, {$type: "$a"}]}]}]}}} | 8 | 6 | 4
+        {$unwind: "$t"}, {$match: {$expr: {$and: ["$t", {$or: [{$eq: ["$a", 5]}, {$type: "$a"}]}]}}} | 1200 | 0 | 600
         {$group: {_id: {k: "$a", g: "$g"}}}, {$match: {"_id.k": 4}} | 2 | 3 | 2
         {$group: {_id: "$s"}}, {$match: {"_id.x": 4}} | 1 | 3 | 2
         {$group: {_id: "$a", n: {$sum: 1}}}, {$match: {_id: null}} | 0 | 2 | 0
