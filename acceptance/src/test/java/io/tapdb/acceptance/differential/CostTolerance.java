@@ -164,7 +164,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     long hashed = mongod.documents() - mongod.keys();
     long keys = excess.tapdb.keys() - mongod.keys();
     // the keys of a plan that gave way to a scan count as those of a trial, its documents do not
-    long throughIndex = keys <= 0 && joinsByWildcard(excess) ? hashed : keys;
+    long throughIndex = joinsByWildcard(excess) ? Math.max(keys, hashed) : keys;
     return joins(excess.query)
         && throughIndex > 0
         && throughIndex <= 2 * hashed
