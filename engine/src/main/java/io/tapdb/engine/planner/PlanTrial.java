@@ -277,9 +277,9 @@ final class PlanTrial {
     // a covered plan reads the documents of nulls, which lie together at one end of its index
     long read = progress != Progress.FINISHED && candidate.isCovered() ? 0 : stage.docsExamined();
     long spared = Math.min(returned, isChange ? late : late + read);
-    // the first keys are all of new documents, so they do not show what the later ones cost
-    boolean repeats = progress != Progress.FINISHED && candidate.mayRepeatDocuments();
-    double cost = 1 + (repeats ? 2 : 1) * stage.keysExamined() + DOCUMENT * (read + late - spared);
+    // the first keys are all of new documents, which later keys may repeat
+    long repeats = progress != Progress.FINISHED && candidate.mayRepeatDocuments() ? rows : 0;
+    double cost = 1 + stage.keysExamined() + repeats + DOCUMENT * (read + late - spared);
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
     cost /= progress == Progress.NONE ? results + 1 : 1;
     return new Outcome(candidate, progress, results, reader.examined(), cost, stage);

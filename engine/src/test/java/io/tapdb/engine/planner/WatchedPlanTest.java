@@ -160,6 +160,14 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aUnionThatCountsOneBranchByItsKeysBeatsOneScanOfBoth() {
+    String stages = "[{$match: {$or: [{a: {$lt: 300}, x: 99}, {a: {$gte: 1000}}]}}, {$count: 'n'}]";
+    ExaminedWork work = new ExaminedWork();
+    assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(1);
+    assertThat(work.documents).isLessThanOrEqualTo(300);
+  }
+
+  @Test
   void aCachedSkipScanGivesWayToAnIndexThatSoonReachesALaterLimit() {
     engine.createIndex("{key: {x: 1, b: -1}}");
     engine.dropIndex("b_1");
