@@ -67,6 +67,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
   private static final int MAX_ELEMENTS = 4;
 
   private static final Pattern OF_WILDCARD = Pattern.compile("\\$_path: 1, ([\\w.]+):");
+  private static final Pattern INCOMPLETE =
+      Pattern.compile("\\$\\*\\*|sparse: true|partialFilterExpression");
   private static final List<String> ARRAYS = List.of("tags", "scores", "items", "mixed");
 
   private static final Pattern INDEXED = Pattern.compile("([\\w.]+): -?1");
@@ -164,7 +166,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     long hashed = mongod.documents() - mongod.keys();
     long keys = excess.tapdb.keys() - mongod.keys();
     // the keys of a plan that gave way to a scan count as those of a trial, its documents do not
-    long throughIndex = joinsByWildcard(excess) ? Math.max(keys, hashed) : keys;
+    long throughIndex = joinsByIncompleteIndex(excess) ? Math.max(keys, hashed) : keys;
     return joins(excess.query)
         && throughIndex > 0
         && throughIndex <= 2 * hashed
@@ -173,11 +175,11 @@ record CostTolerance(String quote, Predicate<Excess> test) {
             .isEmpty();
   }
 
-  private static boolean joinsByWildcard(Excess excess) {
+  private static boolean joinsByIncompleteIndex(Excess excess) {
     String request = Values.text(excess.query.request());
     return excess.probe.indexes().stream()
+        .filter(index -> INCOMPLETE.matcher(Values.text(index)).find())
         .map(index -> index.getDocument("key"))
-        .filter(key -> key.keySet().stream().anyMatch(path -> path.endsWith("$**")))
         .anyMatch(key -> request.contains("foreignField: \"" + key.getFirstKey() + "\""));
   }
 
