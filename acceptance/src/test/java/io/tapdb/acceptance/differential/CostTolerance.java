@@ -236,8 +236,14 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && !excess.mongod.sorts()
         && fieldsOf(excess.mongod.plan()).stream()
             .distinct()
-            .dropWhile(path -> mentions(filter, path))
+            .dropWhile(path -> !hasOnlyRange(filter, path))
             .anyMatch(path -> filter.contains("$or: [{$eq: [\"$" + path + "\""));
+  }
+
+  /** Whether no equality or list names the values of a path. */
+  private static boolean hasOnlyRange(String filter, String path) {
+    String listed = "[ {\"]" + path + "\"?: (?!\\{\\$(?!in|eq))|\\$(eq|in): \\[\"\\$" + path + "\"";
+    return !Pattern.compile(listed).matcher(filter).find();
   }
 
   private static List<String> fieldsOf(String plan) {
@@ -305,7 +311,8 @@ record CostTolerance(String quote, Predicate<Excess> test) {
       return false;
     }
     Cost ofAll = excess.probe.costOnNode(query.unlimited());
-    return ofAll.plan().equals(tapdb.plan())
+    boolean isLikeMongod = Set.copyOf(mongod.scans()).equals(Set.copyOf(tapdb.scans()));
+    return (isLikeMongod || ofAll.plan().equals(tapdb.plan()))
         && ofAll.keys() > tapdb.keys()
         && !excess.probe.costsTooMuch(query.unlimited());
   }
