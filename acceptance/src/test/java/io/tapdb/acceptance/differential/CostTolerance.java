@@ -49,7 +49,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance("A list of values gives an order only", CostTolerance::mergesAnywhere),
           new CostTolerance("MongoDB may keep a cached plan", CostTolerance::keepsPartialIndex),
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
-          new CostTolerance("So it is if the two read other", CostTolerance::meetsMatchesLater),
+          new CostTolerance("It is luck too if a limit falls", CostTolerance::meetsMatchesLater),
           new CostTolerance(
               "A wildcard index notes the paths with arrays in 64 bits",
               CostTolerance::sharesBitOfArrays),
