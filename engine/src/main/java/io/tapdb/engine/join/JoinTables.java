@@ -42,7 +42,7 @@ public final class JoinTables {
   private final long maxBytes;
   private final QueryMemory.Part memory;
   private final Map<Field, Lookups> lookups = new HashMap<>();
-  private final Map<Way, LookupWork> work = new HashMap<>();
+  private final Map<UUID, LookupWork> work = new HashMap<>();
   private final Map<UUID, HeldDocuments> held = new HashMap<>();
 
   private final Set<UUID> tooLarge = new HashSet<>();
@@ -55,8 +55,6 @@ public final class JoinTables {
 
   private long bytes;
   private long scanned;
-
-  private record Way(UUID collection, boolean scans) {}
 
   private record Field(UUID collection, String path) {}
 
@@ -110,15 +108,19 @@ public final class JoinTables {
     if (held.containsKey(uuid) && current.add(uuid) && !held.get(uuid).isCurrent(reader)) {
       bytes -= held.remove(uuid).bytes();
     }
-    LookupWork done = work.computeIfAbsent(new Way(uuid, scans), unused -> new LookupWork());
+    LookupWork done = work.computeIfAbsent(uuid, unused -> new LookupWork());
     // the scan of a time series collection does not count each row
     boolean free = held.containsKey(uuid) || scope.collection().isTimeSeries();
-    boolean pays = done.justifiesTable(reader, scans) || (scans && free);
+    done.settle();
+    boolean pays =
+        scans
+            ? free || done.justifiesTableForScan(reader, scope.spec().window().likely().limit() > 0)
+            : done.justifiesTableForIndex(reader);
     long[] records =
         scans || (pays && !planner.needsOwnIndex()) ? candidates(scope, reader, pays) : null;
     long worthwhile = done.perLookup() * (held.containsKey(uuid) ? HELD_PER_FETCHED : 1);
     if (records == null || (!scans && records.length >= worthwhile)) {
-      done.begins(reader);
+      done.begins(reader, scans);
       return null;
     }
     Map<Long, Doc> documents = held.containsKey(uuid) ? held.get(uuid).documents() : Map.of();
@@ -207,7 +209,7 @@ public final class JoinTables {
     lookups.clear();
     current.clear();
     // the next table has to be justified anew
-    work.keySet().removeIf(way -> hashed.contains(way.collection()));
+    work.keySet().removeAll(hashed);
     hashed.clear();
     work.values().forEach(LookupWork::settle);
     bytes = held.values().stream().mapToLong(HeldDocuments::bytes).sum();

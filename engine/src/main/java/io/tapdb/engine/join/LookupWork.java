@@ -12,31 +12,43 @@ final class LookupWork {
   private static final int CHEAP = 32;
 
   private Reader running;
-  private long lookups;
+  private boolean runningScans;
+  private long byIndex;
+  private long examinedByIndex;
   private long examined;
 
   /** Notes the reader of a lookup, to count its work before the next one. */
-  void begins(Reader reader) {
-    settle();
+  void begins(Reader reader, boolean scans) {
     running = reader;
+    runningScans = scans;
   }
 
   /** Counts the last lookup, and lets go of its reader. */
   void settle() {
     if (running != null) {
-      lookups++;
+      byIndex += runningScans ? 0 : 1;
+      examinedByIndex += runningScans ? 0 : running.examined();
       examined += running.examined();
       running = null;
     }
   }
 
-  /** Whether the lookups have cost as much as building a table would. */
-  boolean justifiesTable(Reader next, boolean scans) {
-    settle();
-    return (scans || perLookup() > CHEAP) && examined >= next.records();
+  /**
+   * Whether the lookups have cost as much as a table, or this is not the first and is about to.
+   *
+   * @param endsEarly whether the scan has a limit
+   */
+  boolean justifiesTableForScan(Reader next, boolean endsEarly) {
+    return examined >= next.records() || (examined > 0 && !endsEarly);
   }
 
+  /** Whether the lookups have cost as much as a table, and the index is of little help. */
+  boolean justifiesTableForIndex(Reader next) {
+    return perLookup() > CHEAP && examined >= next.records();
+  }
+
+  /** What a lookup through an index examines. */
   long perLookup() {
-    return lookups == 0 ? 0 : examined / lookups;
+    return byIndex == 0 ? 0 : examinedByIndex / byIndex;
   }
 }

@@ -99,6 +99,14 @@ class JoinsTest {
   }
 
   @Test
+  void theFirstLookupThatASparseIndexCannotServeBuildsTheTable() {
+    engine.createIndex("{key: {key: 1}, sparse: true}");
+    engine.update("{_id: {$in: [5, 6, 7]}}", "{$unset: {ref: 1}}", true, false);
+
+    assertThat(statistics(lookup(FORMS.getFirst())).get("collectionScans").int32()).isEqualTo(1);
+  }
+
+  @Test
   void aCollectionThatIsTooLargeToHashIsScanned() {
     AggregateRequest plain = TestEngine.pipeline(lookup(FORMS.getFirst()), Value.MISSING);
     AggregateRequest tight =
