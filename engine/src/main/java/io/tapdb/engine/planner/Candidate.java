@@ -84,14 +84,15 @@ public record Candidate(
         : step instanceof Union || step.inputs().stream().anyMatch(Candidate::mayRepeat);
   }
 
-  /** Whether its {@link #rows} come from index keys alone. */
-  boolean findsByKeys() {
-    return hasOnlyKeys(rows);
+  /** Whether its {@link #rows}, or those of a branch of them, come from index keys alone. */
+  boolean findsSomeByKeys() {
+    return hasOnlyKeys(rows)
+        || (rows instanceof Union && rows.inputs().stream().anyMatch(Candidate::hasOnlyKeys));
   }
 
   /** Whether it reads no documents at all. */
   public boolean isCovered() {
-    return !fetchesLate && findsByKeys();
+    return !fetchesLate && hasOnlyKeys(rows);
   }
 
   private static boolean hasOnlyKeys(PlanNode step) {

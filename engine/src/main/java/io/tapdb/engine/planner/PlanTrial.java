@@ -13,7 +13,7 @@ import java.util.List;
  * neither; among equals the least work wins. While none gets that far, the budget grows.
  *
  * <p>A plan that has to find all matching documents does not read them to find out what that costs:
- * its keys tell.
+ * its keys tell. If all plans have to, a first batch counts only after the last budget.
  */
 final class PlanTrial {
   /** Each budget is so many times the one before. */
@@ -84,8 +84,11 @@ final class PlanTrial {
   /** The rows that the query has returned, whose documents only some plans would read again. */
   private final long returned;
 
-  /** The candidates that find their rows without documents; null until that is asked. */
+  /** The candidates that find rows without documents; null until that is asked. */
   private List<Candidate> ofKeys;
+
+  /** A budget with which no plan finishes. */
+  private long tooLittle;
 
   /**
    * Prepares a trial.
@@ -111,7 +114,7 @@ final class PlanTrial {
   long neededOf(Candidate candidate, long rows, long documents) {
     long needed = anyOrdered ? Math.min(rows, candidate.window().likely().wanted()) : rows;
     if (ofKeys == null) {
-      ofKeys = candidates.stream().filter(Candidate::findsByKeys).toList();
+      ofKeys = candidates.stream().filter(Candidate::findsSomeByKeys).toList();
     }
     for (Candidate rival : documents < rows ? List.<Candidate>of() : ofKeys) {
       needed = Math.min(needed, rival.fetchesLate() ? rival.window().likely().returnedOf(rows) : 0);
@@ -148,16 +151,29 @@ final class PlanTrial {
    * @return an outcome for each candidate, that of the winner first
    */
   List<Outcome> begin(Reader reader, Candidate running) {
-    boolean fillsBatch =
-        !anyOrdered || candidates.getFirst().window().likely().wanted() > FIRST_BATCH;
+    Window window = candidates.getFirst().window().likely();
+    if (window.limit() > 0 && anyOrdered) {
+      return window.wanted() > FIRST_BATCH
+          ? grow(reader, running, Progress.FINISHED, Progress.BATCH)
+          : grow(reader, running, Progress.FINISHED);
+    }
+    List<Outcome> outcomes = grow(reader, running, Progress.FINISHED);
+    if (outcomes.getFirst().isDecided()) {
+      return outcomes;
+    }
+    tooLittle = LAST_BUDGET;
+    return grow(reader, running, Progress.BATCH);
+  }
+
+  /** Rounds with ever more budget, until a plan reaches one of the goals. */
+  private List<Outcome> grow(Reader reader, Candidate running, Progress... goals) {
     List<Outcome> outcomes = null;
     for (long budget = FIRST_BUDGET; budget <= LAST_BUDGET; budget *= GROWTH) {
-      outcomes = round(reader, budget, Progress.FINISHED, running);
-      if (fillsBatch && !outcomes.getFirst().isDecided()) {
-        outcomes = round(reader, budget, Progress.BATCH, running);
-      }
-      if (outcomes.getFirst().isDecided()) {
-        break;
+      for (Progress goal : goals) {
+        outcomes = round(reader, budget, goal, running);
+        if (outcomes.getFirst().isDecided()) {
+          return outcomes;
+        }
       }
     }
     return outcomes;
@@ -165,6 +181,10 @@ final class PlanTrial {
 
   /** Looks for a plan that does the whole query with about as much as one has spent on a part. */
   Outcome challenge(Reader reader, Candidate running, long spent, long returnedRows) {
+    Outcome undecided = new Outcome(running, Progress.NONE, 0, spent, 0, null);
+    if (GROWTH * spent <= tooLittle) {
+      return undecided;
+    }
     boolean isReadOn =
         running.hopesToEndEarly() && returnedRows >= running.window().likely().wanted();
     if (spent < LAST_BUDGET && !isReadOn) {
@@ -178,7 +198,7 @@ final class PlanTrial {
             .filter(each -> each != running && !(isReadOn && each.endsEarly()))
             .toList();
     return rivals.isEmpty()
-        ? new Outcome(running, Progress.NONE, 0, spent, 0, null)
+        ? undecided
         : new PlanTrial(rivals, false).round(reader, spent, Progress.FINISHED, null).getFirst();
   }
 
@@ -188,7 +208,7 @@ final class PlanTrial {
     Outcome best = first.getFirst();
     long needed = neededOf(best.candidate(), best.results(), best.stage().docsExamined());
     boolean wastes = best.examined() > needed + 1;
-    long budget = GROWTH * FIRST_BUDGET;
+    long budget = GROWTH * Math.max(FIRST_BUDGET, tooLittle);
     long last = wastes ? GROWTH * LAST_BUDGET : LAST_BUDGET;
     for (; best.progress() != Progress.FINISHED && budget <= last; budget *= GROWTH) {
       List<Outcome> later = round(reader, budget, Progress.FINISHED, best.candidate());

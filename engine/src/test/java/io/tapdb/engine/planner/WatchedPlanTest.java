@@ -168,6 +168,28 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aQueryWithoutALimitIsNotJudgedByItsFirstBatch() {
+    ExaminedWork work = run("{a: {$lt: 3000}, b: {$lt: 1200}}");
+
+    assertThat(work.keys + work.documents).isLessThanOrEqualTo(2401);
+  }
+
+  @Test
+  void aUnionThatSparesMostDocumentsBeatsOneScanThatBeginsBetter() {
+    engine.createIndex("{key: {x: 1}}");
+    for (int values : List.of(10, 12, 1, 10)) {
+      String stages =
+          "[{$match: {$or: [{x: 0, shop: {$mod: [9, 5]}}, {x: {$gte: 0, $lt: %d}}]}}, {$count: 'n'}]"
+              .formatted(values);
+      ExaminedWork work = new ExaminedWork();
+
+      assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING)))
+          .containsExactly("{\"n\": " + 150 * values + "}");
+      assertThat(work.documents).as("of %d", values).isLessThanOrEqualTo(150);
+    }
+  }
+
+  @Test
   void aCachedSkipScanGivesWayToAnIndexThatSoonReachesALaterLimit() {
     engine.createIndex("{key: {x: 1, b: -1}}");
     engine.dropIndex("b_1");
