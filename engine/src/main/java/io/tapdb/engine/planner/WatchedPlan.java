@@ -127,10 +127,12 @@ final class WatchedPlan implements PlanNode {
       untried = false;
       watching = !best.isFinal();
       tolerated = Math.max(tolerated, PlanTrial.GROWTH * waste);
-      if (winner == current && current.hopesToEndEarly()) {
-        tolerated = Math.min(tolerated, waste + untilNextLook(spent));
+      long wasted = winner == current ? waste : 0;
+      if (winner.hopesToEndEarly()) {
+        long further = untilNextLook(winner, winner == current ? spent : best.examined());
+        tolerated = Math.min(tolerated, wasted + further);
       }
-      reader.after(tolerated - waste, this::look);
+      reader.after(tolerated - wasted, this::look);
       if (winner != current) {
         current = winner;
         throw new OutOfWork();
@@ -141,8 +143,8 @@ final class WatchedPlan implements PlanNode {
      * A plan that is read beyond a later limit gives way only to one that needs less than it has
      * spent. So it is looked at when that has doubled, and when it is enough for a scan.
      */
-    private long untilNextLook(long spent) {
-      long untilScan = trial.hasScanAsRival(current) ? reader.records() - spent : 0;
+    private long untilNextLook(Candidate plan, long spent) {
+      long untilScan = trial.hasScanAsRival(plan) ? reader.records() - spent : 0;
       return untilScan > 0 ? Math.min(spent, untilScan) : spent;
     }
 

@@ -190,6 +190,23 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aPlanThatTookOverForALaterLimitGivesWayAgainIfItIsReadBeyond() {
+    for (int first : List.of(0, 2975)) {
+      String stages =
+          "[{$match: {a: {$in: %s}}}, {$project: {b: 1}}, {$match: {$expr: {$lt: [{$ifNull: ['$x', '$b']}, 2860]}}},"
+              + " {$sort: {_id: -1}}, {$limit: 1}]";
+      List<Integer> values =
+          IntStream.range(0, 60).mapToObj(i -> i == 0 ? first : 2860 - i).toList();
+      ExaminedWork work = new ExaminedWork();
+
+      assertThat(
+              work.aggregate(engine, TestEngine.pipeline(stages.formatted(values), Value.MISSING)))
+          .hasSize(1);
+      assertThat(work.documents).as("with %d", first).isLessThan(100);
+    }
+  }
+
+  @Test
   void aCachedSkipScanGivesWayToAnIndexThatSoonReachesALaterLimit() {
     engine.createIndex("{key: {x: 1, b: -1}}");
     engine.dropIndex("b_1");
