@@ -80,6 +80,11 @@ public record PushedDownFind(
     return sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
   }
 
+  /** Whether a later limit may end the reading, with a sort or without. */
+  public boolean hasLaterLimit() {
+    return SortIntoFind.laterLimit(rest.stages(), 0) > 0;
+  }
+
   /** Whether every document that matches goes to the remaining stages. */
   boolean takesAll() {
     return skip == 0 && limit == 0;

@@ -114,7 +114,7 @@ public final class JoinTables {
     done.settle();
     boolean pays =
         scans
-            ? free || done.justifiesTableForScan(reader, scope.spec().window().likely().limit() > 0)
+            ? free || done.justifiesTableForScan(reader, scope.spec().readsAll())
             : done.justifiesTableForIndex(reader);
     long[] records =
         scans || (pays && !planner.needsOwnIndex()) ? candidates(scope, reader, pays) : null;

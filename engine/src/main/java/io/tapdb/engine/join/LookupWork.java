@@ -36,15 +36,15 @@ final class LookupWork {
   /**
    * Whether the lookups have cost as much as a table, or this is not the first and is about to.
    *
-   * @param endsEarly whether the scan has a limit
+   * @param readsAll whether no limit may end the scan
    */
-  boolean justifiesTableForScan(Reader next, boolean endsEarly) {
-    return examined >= next.records() || (examined > 0 && !endsEarly);
+  boolean justifiesTableForScan(Reader next, boolean readsAll) {
+    return examined >= next.records() || (examined > 0 && readsAll);
   }
 
-  /** Whether the lookups have cost as much as a table, and the index is of little help. */
+  /** Whether an index is of little help, and has cost as much as a table. */
   boolean justifiesTableForIndex(Reader next) {
-    return perLookup() > CHEAP && examined >= next.records();
+    return perLookup() > CHEAP && examinedByIndex >= next.records();
   }
 
   /** What a lookup through an index examines. */

@@ -45,6 +45,12 @@ public record CollectionScan(
   }
 
   @Override
+  public PlanNode counting() {
+    // the filter of a clustered collection bounds its scan
+    return collection.isClustered() ? this : new CollectionScan(collection, null, backward);
+  }
+
+  @Override
   public Stage open(Reader reader) {
     return collection.isClustered()
         ? new ClusteredScan(this, reader, filter, backward)

@@ -65,6 +65,11 @@ public record MatchMetadata(PlanNode input, Set<Metadata> wanted, SortPattern so
   }
 
   @Override
+  public PlanNode counting() {
+    return input.counting();
+  }
+
+  @Override
   public Stage open(Reader reader) {
     return new Stage(this, List.of(input.open(reader))) {
       @Override

@@ -28,6 +28,9 @@ final class AccessPaths {
   /** Up to this many documents are simply read by their ids. */
   private static final int FEW_IDS = 40;
 
+  /** The same for each lookup of a join, where they add up. */
+  private static final int FEW_IDS_IN_JOIN = 2;
+
   /** The first keys of an index do not show that it has several for each document. */
   private static final Comparator<IndexAccess> MOST_PROMISING_FIRST =
       Comparator.comparingInt(IndexAccess::rank)
@@ -140,9 +143,9 @@ final class AccessPaths {
   }
 
   /** Whether no other way can be much better than this one {@linkplain #byId by id}. */
-  static boolean needsNoRival(Access byId) {
+  static boolean needsNoRival(Access byId, boolean repeated) {
     IdLookup lookup = (IdLookup) byId.rows();
-    return lookup.ids().size() <= FEW_IDS || lookup.filter() == null;
+    return lookup.ids().size() <= (repeated ? FEW_IDS_IN_JOIN : FEW_IDS) || lookup.filter() == null;
   }
 
   /** The uses of indexes that find all matching documents, the most promising first. */

@@ -29,7 +29,7 @@ final class CheapestWay implements PlanNode {
 
   private PlanNode chosen() {
     if (chosen == null) {
-      chosen = new PlanTrial(ways, false).cheapest(reader).rows();
+      chosen = new PlanTrial(ways).cheapest(reader).rows();
     }
     return chosen;
   }

@@ -135,7 +135,7 @@ final class OrAccess {
     Access byId = branch.byId();
     if (byId != null) {
       branch.scope().holdSteps(1);
-      if (AccessPaths.needsNoRival(byId)) {
+      if (AccessPaths.needsNoRival(byId, false)) {
         return List.of(byId);
       }
     }

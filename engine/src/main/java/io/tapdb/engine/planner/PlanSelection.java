@@ -25,6 +25,7 @@ public final class PlanSelection {
   private final List<Candidate> candidates;
   private final PlanTrial trial;
   private final boolean sorted;
+  private final boolean judgesWhole;
   private final boolean filtered;
 
   /** The entry with which the running plan began; null if there is none yet. */
@@ -34,7 +35,6 @@ public final class PlanSelection {
    * Prepares the choice.
    *
    * @param shape the same for all queries that can share a plan
-   * @param sorted whether the query asks for an order
    * @param filtered whether an index filter has restricted the candidates
    */
   public PlanSelection(
@@ -42,15 +42,19 @@ public final class PlanSelection {
       CollectionEntry collection,
       String shape,
       List<Candidate> candidates,
-      boolean sorted,
+      QuerySpec spec,
       boolean filtered) {
     this.filtered = filtered;
     this.cache = cache;
     this.collection = collection;
     this.shape = shape;
     this.candidates = candidates;
-    this.sorted = sorted;
-    this.trial = new PlanTrial(candidates, false);
+    this.sorted = spec.sort() != null;
+    // the plans of a time series collection cannot count without reading
+    this.judgesWhole =
+        !collection.isTimeSeries()
+            && (sorted ? candidates.stream().noneMatch(Candidate::ordered) : spec.readsAll());
+    this.trial = new PlanTrial(candidates, false, judgesWhole);
     PlanCache.Entry entry = cache.get(collection, shape);
     // other constants may admit other indexes, partial ones for example: that takes a new trial
     this.known = entry != null && entry.rivals().equals(names()) ? entry : null;
@@ -97,7 +101,7 @@ public final class PlanSelection {
 
   /** The winner of a new trial, with its rivals and what each did; it is not cached. */
   public QueryPlan toExplain(Reader reader) {
-    List<PlanTrial.Outcome> outcomes = new PlanTrial(candidates, true).foresee(reader);
+    List<PlanTrial.Outcome> outcomes = new PlanTrial(candidates, true, judgesWhole).foresee(reader);
     Candidate winner = outcomes.getFirst().candidate();
     return new QueryPlan(
         winner.root(),

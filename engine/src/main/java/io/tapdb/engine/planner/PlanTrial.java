@@ -13,7 +13,7 @@ import java.util.List;
  * neither; among equals the least work wins. While none gets that far, the budget grows.
  *
  * <p>A plan that has to find all matching documents does not read them to find out what that costs:
- * its keys tell. If all plans have to, a first batch counts only after the last budget.
+ * its keys tell.
  */
 final class PlanTrial {
   /** Each budget is so many times the one before. */
@@ -80,6 +80,7 @@ final class PlanTrial {
   private final List<Candidate> candidates;
   private final boolean anyOrdered;
   private final boolean readsDocuments;
+  private final boolean judgesWhole;
 
   /** The rows that the query has returned, whose documents only some plans would read again. */
   private final long returned;
@@ -94,12 +95,20 @@ final class PlanTrial {
    * Prepares a trial.
    *
    * @param readsDocuments whether all plans run as they are, so that their statistics can be shown
+   * @param judgesWhole whether a first batch counts only if no plan finishes with the last budget
    */
-  PlanTrial(List<Candidate> candidates, boolean readsDocuments) {
-    this(candidates, readsDocuments, 0);
+  PlanTrial(List<Candidate> candidates, boolean readsDocuments, boolean judgesWhole) {
+    this(candidates, readsDocuments, judgesWhole, 0);
   }
 
-  private PlanTrial(List<Candidate> candidates, boolean readsDocuments, long returned) {
+  /** A trial in which a plan has to finish. */
+  PlanTrial(List<Candidate> candidates) {
+    this(candidates, false, true, 0);
+  }
+
+  private PlanTrial(
+      List<Candidate> candidates, boolean readsDocuments, boolean judgesWhole, long returned) {
+    this.judgesWhole = judgesWhole;
     this.returned = returned;
     this.candidates = candidates;
     this.anyOrdered = candidates.stream().anyMatch(Candidate::ordered);
@@ -151,9 +160,8 @@ final class PlanTrial {
    * @return an outcome for each candidate, that of the winner first
    */
   List<Outcome> begin(Reader reader, Candidate running) {
-    Window window = candidates.getFirst().window().likely();
-    if (window.limit() > 0 && anyOrdered) {
-      return window.wanted() > FIRST_BATCH
+    if (!judgesWhole) {
+      return !anyOrdered || candidates.getFirst().window().likely().wanted() > FIRST_BATCH
           ? grow(reader, running, Progress.FINISHED, Progress.BATCH)
           : grow(reader, running, Progress.FINISHED);
     }
@@ -188,7 +196,7 @@ final class PlanTrial {
     boolean isReadOn =
         running.hopesToEndEarly() && returnedRows >= running.window().likely().wanted();
     if (spent < LAST_BUDGET && !isReadOn) {
-      return new PlanTrial(candidates, false, returnedRows)
+      return new PlanTrial(candidates, false, true, returnedRows)
           .round(reader, GROWTH * spent, Progress.FINISHED, running)
           .getFirst();
     }
@@ -199,7 +207,7 @@ final class PlanTrial {
             .toList();
     return rivals.isEmpty()
         ? undecided
-        : new PlanTrial(rivals, false).round(reader, spent, Progress.FINISHED, null).getFirst();
+        : new PlanTrial(rivals).round(reader, spent, Progress.FINISHED, null).getFirst();
   }
 
   /** The outcomes with the plan first that would end the query, if it ran and were watched. */

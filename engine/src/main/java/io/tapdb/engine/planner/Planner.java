@@ -137,7 +137,7 @@ public final class Planner {
       return List.of(new Access("EOF", new NoRows("EOF"), true));
     }
     Access byId = hint.index() == null && !collection.isTimeSeries() ? paths.byId() : null;
-    if (byId != null && AccessPaths.needsNoRival(byId)) {
+    if (byId != null && AccessPaths.needsNoRival(byId, repeated)) {
       return List.of(byId);
     }
     List<IndexAccess> uses = paths.all();
@@ -161,7 +161,7 @@ public final class Planner {
     List<Access> ways = new ArrayList<>(jumping);
     ways.addAll(rivals);
     List<Candidate> tried = ways.stream().map(this::candidate).toList();
-    return ways.get(tried.indexOf(new PlanTrial(tried, false).cheapest(scope().reader())));
+    return ways.get(tried.indexOf(new PlanTrial(tried).cheapest(scope().reader())));
   }
 
   private List<Access> rivals(

@@ -33,14 +33,19 @@ public record QuerySpec(
    *
    * @param reads the fields of a document that they use
    * @param ignoresOrder whether the documents may come in any order, not only in that of a plan
+   * @param mayStop whether they have a limit that may end the reading
    * @param onePerValue which documents may be left out, or null if all are needed
    * @param ofSeries what a group needs of a time series collection, or null
    */
   public record Consumer(
-      Dependencies reads, boolean ignoresOrder, OnePerValue onePerValue, SeriesDemand ofSeries) {
+      Dependencies reads,
+      boolean ignoresOrder,
+      boolean mayStop,
+      OnePerValue onePerValue,
+      SeriesDemand ofSeries) {
     /** One that hands these fields of all documents on. */
     public static Consumer of(Dependencies reads) {
-      return new Consumer(reads, false, null, null);
+      return new Consumer(reads, false, false, null, null);
     }
   }
 
@@ -93,6 +98,11 @@ public record QuerySpec(
       read.addWhole();
     }
     return new QuerySpec(part, order, new Window(0, wanted()), hint, collation, Consumer.of(read));
+  }
+
+  /** Whether no limit, its own or a later one, may leave matching documents unread. */
+  public boolean readsAll() {
+    return window.limit() == 0 && !consumer.mayStop();
   }
 
   /** Whether no other field than this one is used afterwards. */

@@ -103,7 +103,11 @@ public final class ParsedQuery {
             request.hint(),
             request.options().effectiveCollation(),
             new QuerySpec.Consumer(
-                part.needed(), part.ignoresOrder(), part.onePerValue(), part.seriesDemand()));
+                part.needed(),
+                part.ignoresOrder(),
+                part.hasLaterLimit(),
+                part.onePerValue(),
+                part.seriesDemand()));
     SearchFilters.of(part.filter()).checkAvailable(spec.needed().metadata());
     return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
   }
@@ -126,7 +130,8 @@ public final class ParsedQuery {
 
   /** The same query if only the number of documents is needed. */
   ParsedQuery countingOnly() {
-    return unsorted(spec.window(), new QuerySpec.Consumer(new Dependencies(), true, null, null));
+    return unsorted(
+        spec.window(), new QuerySpec.Consumer(new Dependencies(), true, false, null, null));
   }
 
   /** The same query if only the different values at a path are needed. */
@@ -134,7 +139,7 @@ public final class ParsedQuery {
     Dependencies needed = new Dependencies();
     needed.add(path.text());
     OnePerValue one = new OnePerValue(path, OnePerValue.Pick.EACH_ELEMENT);
-    return unsorted(Window.ALL, new QuerySpec.Consumer(needed, true, one, null));
+    return unsorted(Window.ALL, new QuerySpec.Consumer(needed, true, false, one, null));
   }
 
   /** The same query if one document for each value at a path is enough. */
@@ -142,7 +147,7 @@ public final class ParsedQuery {
     if (one.pick() == OnePerValue.Pick.EACH_ELEMENT) {
       return distinctOnly(one.path());
     }
-    QuerySpec.Consumer group = new QuerySpec.Consumer(spec.needed(), false, one, null);
+    QuerySpec.Consumer group = new QuerySpec.Consumer(spec.needed(), false, false, one, null);
     QuerySpec other = new QuerySpec(filter, sort, Window.ALL, spec.hint(), spec.collation(), group);
     return new ParsedQuery(request, filter, sort, null, other);
   }

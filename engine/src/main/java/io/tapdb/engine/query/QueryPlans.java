@@ -142,7 +142,7 @@ public final class QueryPlans {
         reader.collection(),
         query.shape(),
         candidates,
-        query.spec().sort() != null,
+        query.spec(),
         filters.isFiltered(query, reader.collection()));
   }
 

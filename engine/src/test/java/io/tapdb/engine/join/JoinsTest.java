@@ -107,6 +107,25 @@ class JoinsTest {
   }
 
   @Test
+  void scansThatEndAtALaterLimitBuildNoTable() {
+    String form =
+        "localField: 'key', foreignField: 'key', pipeline: [{$unwind: '$kind'}, {$limit: 1}]";
+    String pipeline = "[{$limit: 5}, {$lookup: {from: 'c', as: 'j', " + form + "}}]";
+
+    assertThat(statistics(pipeline).get("totalDocsExamined").int32()).isLessThan(ROWS);
+  }
+
+  @Test
+  void anotherIndexCompetesWithAListOfIdsInEachLookup() {
+    engine.createIndex("{key: {key: 1}}");
+    String ids = IntStream.range(0, 20).boxed().toList().toString();
+    String form =
+        "localField: 'ref', foreignField: 'key', pipeline: [{$match: {_id: {$in: " + ids + "}}}]";
+
+    assertThat(statistics(lookup(form)).get("totalDocsExamined").int32()).isLessThan(2 * ROWS);
+  }
+
+  @Test
   void aCollectionThatIsTooLargeToHashIsScanned() {
     AggregateRequest plain = TestEngine.pipeline(lookup(FORMS.getFirst()), Value.MISSING);
     AggregateRequest tight =

@@ -175,6 +175,19 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aPipelineWithALaterLimitIsJudgedByItsFirstBatch() {
+    engine.createIndex("{key: {b: -1}}");
+    engine.dropIndex("b_1");
+    engine.insert(IntStream.range(3000, 9000).mapToObj(i -> Json.parse("{a: " + i + "}")).toList());
+    String stages =
+        "[{$match: {a: {$not: {$gte: 200, $lt: 3000}}, b: {$gte: 0}}}, {$unwind: '$x'}, {$limit: 5}]";
+    ExaminedWork work = new ExaminedWork();
+
+    assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(5);
+    assertThat(work.documents).isLessThan(110);
+  }
+
+  @Test
   void aUnionThatSparesMostDocumentsBeatsOneScanThatBeginsBetter() {
     engine.createIndex("{key: {x: 1}}");
     for (int values : List.of(10, 12, 1, 10)) {
