@@ -68,9 +68,7 @@ final class InList implements ValueMatcher {
 
   @Override
   public Intervals patternIntervals() {
-    return patterns.length == 0
-            || patterns[0].patternIntervals() == null
-            || sorted.stream().anyMatch(Collation::hasString)
+    return patterns.length == 0 || sorted.stream().anyMatch(Collation::hasString)
         ? null
         : intervals(RegexMatcher::patternIntervals);
   }

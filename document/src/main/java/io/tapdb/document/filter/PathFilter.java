@@ -131,7 +131,7 @@ public final class PathFilter implements Filter {
     return negated ? test.negatedIntervals() : test.intervals();
   }
 
-  /** The same for patterns, which ignore collations, in an index without one; null for others. */
+  /** The same for patterns, if exactly one of index and filter has a collation; or null. */
   public Intervals patternIntervals() {
     Intervals accepted = test.patternIntervals();
     return negated && accepted != null ? accepted.complement() : accepted;

@@ -45,7 +45,7 @@ final class RegexMatcher implements ValueMatcher {
 
   @Override
   public Intervals patternIntervals() {
-    return byteOrder ? null : intervals(true);
+    return intervals(!byteOrder);
   }
 
   private Intervals intervals(boolean byBytes) {

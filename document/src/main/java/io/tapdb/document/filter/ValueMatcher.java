@@ -38,8 +38,8 @@ interface ValueMatcher {
   }
 
   /**
-   * The bounds in an index without a collation if the filter has one, and only patterns test
-   * strings; otherwise null.
+   * The bounds if exactly one of index and filter has a collation, and only patterns test strings;
+   * otherwise null.
    */
   default Intervals patternIntervals() {
     return null;

@@ -130,7 +130,7 @@ final class AccessPaths {
       return null;
     }
     for (Predicates.Predicate each : on) {
-      if (each != listed && each.byBytes() == listed.byBytes()) {
+      if (each != listed) {
         ids.removeIf(id -> !each.intervals().contains(id));
       }
     }

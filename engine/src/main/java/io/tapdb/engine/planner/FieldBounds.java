@@ -143,7 +143,7 @@ final class FieldBounds {
   private boolean fits(Predicates.Predicate predicate, boolean flat) {
     int field = fields.size();
     Intervals keys = keysOf(predicate, field, flat);
-    boolean anyCollation = sameCollation || predicate.byBytes();
+    boolean anyCollation = sameCollation || predicate.ofPattern();
     if (keys == null || (!anyCollation && keys.dependsOnCollation())) {
       return false;
     }

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
+import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.plan.Reader;
 import java.util.List;
 
@@ -46,10 +47,23 @@ public record PlanningScope(
   /** The conditions at a path that may bound a field of that index. */
   List<Predicates.Predicate> conditionsFor(IndexEntry index, FieldPath path) {
     List<Predicates.Predicate> on = predicates.on(path);
-    if (index.collation().isSimple() && !spec.collation().isSimple()) {
+    boolean byBytes = index.collation().isSimple();
+    if (byBytes != spec.collation().isSimple() && (byBytes || narrowsFurther(index, path, on))) {
       on.addAll(0, predicates.patternsOn(path));
     }
     return on;
+  }
+
+  /**
+   * In an index with a collation, a pattern only rules out other types than strings. That is no
+   * reason to read the index, nor to leave another field of its arrays open.
+   */
+  private static boolean narrowsFurther(
+      IndexEntry index, FieldPath path, List<Predicates.Predicate> on) {
+    int field = IndexField.holding(path, index.fields());
+    return field >= 0
+        && !index.isMultikey(field)
+        && (field > 0 || on.stream().anyMatch(each -> !each.intervals().dependsOnCollation()));
   }
 
   WorkMeter meter() {

@@ -38,7 +38,7 @@ public final class Predicates {
    *     {@code $elemMatch}
    * @param withArrays one of these is a key of every matching document; null if that may be any
    * @param source the conjunct of the filter that it comes from
-   * @param byBytes whether strings are compared by their bytes, although the query has a collation
+   * @param ofPattern whether it is for the case that exactly one of index and query has a collation
    */
   public record Predicate(
       FieldPath path,
@@ -46,7 +46,7 @@ public final class Predicates {
       Intervals withArrays,
       Filter source,
       Origin origin,
-      boolean byBytes) {
+      boolean ofPattern) {
     Predicate(
         FieldPath path, Intervals intervals, Intervals withArrays, Filter source, Origin origin) {
       this(path, intervals, withArrays, source, origin, false);
@@ -86,7 +86,7 @@ public final class Predicates {
 
   private final List<Predicate> all = new ArrayList<>();
 
-  /** Further conditions, which compare {@linkplain Predicate#byBytes by bytes}. */
+  /** Further conditions, those {@linkplain Predicate#ofPattern of patterns}. */
   private final List<Predicate> patterns = new ArrayList<>(0);
 
   private final List<Filter> conditions = new ArrayList<>();
@@ -131,7 +131,7 @@ public final class Predicates {
     }
   }
 
-  private static Predicate of(PathFilter leaf, Intervals keys, boolean byBytes) {
+  private static Predicate of(PathFilter leaf, Intervals keys, boolean ofPattern) {
     Intervals withArrays = leaf.withArrays(keys);
     // arrays bring keys of null and undefined that stand for no value
     if (withArrays != null
@@ -144,10 +144,10 @@ public final class Predicates {
     // an array is found by its first element, but not in an index without arrays
     boolean isArray = leaf.equality() != null && leaf.equality().isArray();
     Intervals scalar = isArray ? keys.intersect(ARRAYS) : keys;
-    return new Predicate(leaf.path(), scalar, withArrays, leaf, Origin.VALUE, byBytes);
+    return new Predicate(leaf.path(), scalar, withArrays, leaf, Origin.VALUE, ofPattern);
   }
 
-  /** The conditions at a path that hold only for an index without a collation. */
+  /** The conditions at a path if exactly one of index and query has a collation. */
   List<Predicate> patternsOn(FieldPath path) {
     return on(patterns, path.text());
   }
@@ -159,9 +159,10 @@ public final class Predicates {
     } else if (!leaf.isNegated() && leaf.operator().equals("$exists")) {
       all.add(new Predicate(leaf.path(), Intervals.ALL, Intervals.ALL, leaf, Origin.EXISTS));
     }
-    Intervals byBytes = leaf.patternIntervals();
-    if (byBytes != null) {
-      patterns.add(of(leaf, byBytes, true));
+    Intervals other = leaf.patternIntervals();
+    if (other != null
+        && (keys == null || keys.dependsOnCollation() || other.dependsOnCollation())) {
+      patterns.add(of(leaf, other, true));
     }
     if (leaf.elementFilter() != null) {
       Predicates inner = new Predicates(leaf.elementFilter(), meter);
@@ -184,7 +185,7 @@ public final class Predicates {
               withArrays,
               outer,
               Origin.ELEMENT,
-              inner.byBytes()));
+              inner.ofPattern()));
     }
   }
 
