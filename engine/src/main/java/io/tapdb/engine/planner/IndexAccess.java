@@ -78,8 +78,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     if (!needed.isWhole() && needed.paths().isEmpty()) {
       return keys instanceof IndexScan scan && spec.sort() == null ? scan.counted() : keys;
     }
-    PlanNode covered =
-        CoveredProjection.over(keys, choice.index(), needed, spec.consumer().reads());
+    PlanNode covered = CoveredProjection.over(keys, choice.index(), needed, spec.shown());
     return covered == null ? new Fetch(keys, null) : covered;
   }
 

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param sort the sort pattern, or null for any order
  * @param hint the index to use, {@code {$natural: …}}, or a missing value
  * @param needed the fields of a document that the sort or the consumer uses
+ * @param shown those of them that are not only sorted by
  * @param collation by which the filter and the sort compare strings
  */
 public record QuerySpec(
@@ -26,6 +27,7 @@ public record QuerySpec(
     Window window,
     Value hint,
     Dependencies needed,
+    Dependencies shown,
     Collation collation,
     Consumer consumer) {
   /**
@@ -57,7 +59,15 @@ public record QuerySpec(
       Value hint,
       Collation collation,
       Consumer consumer) {
-    this(filter, sort, window, hint, withSort(consumer.reads(), sort), collation, consumer);
+    this(
+        filter,
+        sort,
+        window,
+        hint,
+        withSort(consumer.reads(), sort),
+        consumer.reads(),
+        collation,
+        consumer);
   }
 
   private static Dependencies withSort(Dependencies reads, SortPattern sort) {
@@ -87,7 +97,7 @@ public record QuerySpec(
   QuerySpec withFilter(Filter other) {
     return other == filter
         ? this
-        : new QuerySpec(other, sort, window, hint, needed, collation, consumer);
+        : new QuerySpec(other, sort, window, hint, needed, shown, collation, consumer);
   }
 
   /** The query for one branch of the filter. */
@@ -97,7 +107,15 @@ public record QuerySpec(
       read = new Dependencies();
       read.addWhole();
     }
-    return new QuerySpec(part, order, new Window(0, wanted()), hint, collation, Consumer.of(read));
+    return new QuerySpec(
+        part,
+        order,
+        new Window(0, wanted()),
+        hint,
+        withSort(read, order),
+        whole ? read : shown,
+        collation,
+        Consumer.of(read));
   }
 
   /** Whether no limit, its own or a later one, may leave matching documents unread. */

@@ -244,9 +244,24 @@ class QueryWorkTest {
   }
 
   @Test
+  void aPatternNarrowsAScanOfAnIndexWithACollationToItsStrings() {
+    index("{x: 1}, collation: {locale: 'en'}", "{zone: 1, at: 1}, collation: {locale: 'en'}");
+    engine.insert(List.of(Json.parse("{x: 'ab'}"), Json.parse("{x: 'Ab'}")));
+
+    examines(
+        """
+        {x: {$ne: null, $regex: "^a"}} | 1 | 3 | 2
+        {zone: 1, at: {$in: [/^A/, /b$/]}} | 0 | 2 | 0
+        {$and: [{x: 3}, {x: /^a/}]} | 0 | 0 | 0
+        {x: {$not: /^a/}} | 801 | 0 | 802
+        """);
+  }
+
+  @Test
   void aPatternScansTheCollectionRatherThanAnIndexWithACollation() {
     index("{name: 1}, collation: {locale: 'en'}");
     examines("{name: /^name123$/i} | 1 | 0 | 800");
+    examines("{name: /^Name123/} | 1 | 0 | 800");
   }
 
   @Test
@@ -407,6 +422,17 @@ class QueryWorkTest {
     UnaryOperator<FindRequest> english = request -> request.withCollation(ENGLISH);
     examines("{name: /^Name12/} | 11 | 11 | 11", english);
     examines("{name: {$ne: null}} | 5 | 800 | 5", english.andThen(top(5, "{name: -1}"))::apply);
+  }
+
+  @Test
+  void aBranchOfAUnionSortsByNullsWithoutTheirDocuments() {
+    index("{zone: 1, rare: 1}", "{at: 1}");
+    examines(
+        "{$or: [{zone: 0}, {at: {$lt: 3}}]} | 202 | 203 | 3",
+        request ->
+            request
+                .withSort(Json.parse("{rare: -1}"))
+                .withProjection(Json.parse("{_id: 0, zone: 1}")));
   }
 
   @Test
