@@ -146,6 +146,24 @@ class CostJudgingTest {
     assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(isUnlucky);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "$lookup, 900, 1900, true",
+    "$lookup, 900, 2200, false",
+    "$lookup, 1100, 1100, false",
+    "$unset, 900, 1900, false"
+  })
+  void aJoinMaySortWhatItFindsInATable(String stage, long keys, long documents, boolean may) {
+    CostTolerance.Excess excess =
+        new CostTolerance.Excess(
+            new Query(BsonDocument.parse("{aggregate: 'c', pipeline: [{" + stage + ": {}}]}")),
+            new Cost(1000, 1000, false, "IXSCAN { a: 1 }"),
+            new Cost(keys, documents, true, "IXSCAN {\"a\": 1}"),
+            new Further(0, true));
+
+    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(may);
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRequests() {
     Workload one = new Workload(1);

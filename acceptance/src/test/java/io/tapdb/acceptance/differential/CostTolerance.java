@@ -55,6 +55,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               CostTolerance::sharesBitOfArrays),
           new CostTolerance(
               "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
+          new CostTolerance("An index that serves only the sort", CostTolerance::sortsFromTable),
           new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin),
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
@@ -173,6 +174,15 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && new Cost(mongod.keys(), excess.tapdb.documents() - throughIndex, false, "")
             .excessOver(mongod)
             .isEmpty();
+  }
+
+  /** TapDB has left an index for a hash table, and examined no more than the bound allows. */
+  private static boolean sortsFromTable(Excess excess) {
+    Cost tapdb = excess.tapdb;
+    return joins(excess.query)
+        && tapdb.keys() <= excess.mongod.keys()
+        && tapdb.documents() > tapdb.keys()
+        && new Cost(tapdb.keys(), tapdb.documents(), false, "").excessOver(excess.mongod).isEmpty();
   }
 
   private static boolean joinsByIncompleteIndex(Excess excess) {
