@@ -80,9 +80,9 @@ public record PushedDownFind(
     return sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
   }
 
-  /** Whether a later limit may end the reading, with a sort or without. */
-  public boolean hasLaterLimit() {
-    return SortIntoFind.laterLimit(rest.stages(), 0) > 0;
+  /** How the remaining stages read the documents. */
+  public Reading reading() {
+    return SortIntoFind.reading(rest.stages());
   }
 
   /** Whether every document that matches goes to the remaining stages. */

@@ -84,6 +84,15 @@ final class SortIntoFind {
     return 0;
   }
 
+  static Reading reading(List<Stage> stages) {
+    for (Stage stage : stages) {
+      if (!handlesEachRow(stage) && !streams(stage)) {
+        return stage instanceof Limit ? Reading.UP_TO_LIMIT : Reading.AT_ONCE;
+      }
+    }
+    return Reading.BY_CURSOR;
+  }
+
   private static boolean streams(Stage stage) {
     return stage instanceof Skip
         || stage instanceof ReplaceRoot

@@ -50,14 +50,22 @@ public final class PlanSelection {
     this.shape = shape;
     this.candidates = candidates;
     this.sorted = spec.sort() != null;
-    // the plans of a time series collection cannot count without reading
-    this.judgesWhole =
-        !collection.isTimeSeries()
-            && (sorted ? candidates.stream().noneMatch(Candidate::ordered) : spec.readsAll());
+    this.judgesWhole = judgesWhole(spec);
     this.trial = new PlanTrial(candidates, false, judgesWhole);
     PlanCache.Entry entry = cache.get(collection, shape);
     // other constants may admit other indexes, partial ones for example: that takes a new trial
     this.known = entry != null && entry.rivals().equals(names()) ? entry : null;
+  }
+
+  /** Whether the whole work of a plan matters more than how soon it has its first rows. */
+  private boolean judgesWhole(QuerySpec spec) {
+    if (collection.isTimeSeries()) {
+      // its plans cannot count without reading
+      return false;
+    }
+    return sorted
+        ? spec.readsAllAtOnce() || candidates.stream().noneMatch(Candidate::ordered)
+        : spec.readsAll();
   }
 
   /**

@@ -2,6 +2,7 @@
 package io.tapdb.engine.planner;
 
 import io.tapdb.document.aggregate.OnePerValue;
+import io.tapdb.document.aggregate.Reading;
 import io.tapdb.document.aggregate.SeriesDemand;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -35,19 +36,18 @@ public record QuerySpec(
    *
    * @param reads the fields of a document that they use
    * @param ignoresOrder whether the documents may come in any order, not only in that of a plan
-   * @param mayStop whether they have a limit that may end the reading
    * @param onePerValue which documents may be left out, or null if all are needed
    * @param ofSeries what a group needs of a time series collection, or null
    */
   public record Consumer(
       Dependencies reads,
       boolean ignoresOrder,
-      boolean mayStop,
+      Reading reading,
       OnePerValue onePerValue,
       SeriesDemand ofSeries) {
     /** One that hands these fields of all documents on. */
     public static Consumer of(Dependencies reads) {
-      return new Consumer(reads, false, false, null, null);
+      return new Consumer(reads, false, Reading.BY_CURSOR, null, null);
     }
   }
 
@@ -120,7 +120,12 @@ public record QuerySpec(
 
   /** Whether no limit, its own or a later one, may leave matching documents unread. */
   public boolean readsAll() {
-    return window.limit() == 0 && !consumer.mayStop();
+    return window.limit() == 0 && consumer.reading() != Reading.UP_TO_LIMIT;
+  }
+
+  /** Whether all matching documents are read before the client gets a result. */
+  boolean readsAllAtOnce() {
+    return window.limit() == 0 && consumer.reading() == Reading.AT_ONCE;
   }
 
   /** Whether no other field than this one is used afterwards. */

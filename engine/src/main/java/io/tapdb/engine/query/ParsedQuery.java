@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.aggregate.PushedDownFind;
+import io.tapdb.document.aggregate.Reading;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -105,7 +106,7 @@ public final class ParsedQuery {
             new QuerySpec.Consumer(
                 part.needed(),
                 part.ignoresOrder(),
-                part.hasLaterLimit(),
+                part.reading(),
                 part.onePerValue(),
                 part.seriesDemand()));
     SearchFilters.of(part.filter()).checkAvailable(spec.needed().metadata());
@@ -131,7 +132,8 @@ public final class ParsedQuery {
   /** The same query if only the number of documents is needed. */
   ParsedQuery countingOnly() {
     return unsorted(
-        spec.window(), new QuerySpec.Consumer(new Dependencies(), true, false, null, null));
+        spec.window(),
+        new QuerySpec.Consumer(new Dependencies(), true, Reading.AT_ONCE, null, null));
   }
 
   /** The same query if only the different values at a path are needed. */
@@ -139,7 +141,7 @@ public final class ParsedQuery {
     Dependencies needed = new Dependencies();
     needed.add(path.text());
     OnePerValue one = new OnePerValue(path, OnePerValue.Pick.EACH_ELEMENT);
-    return unsorted(Window.ALL, new QuerySpec.Consumer(needed, true, false, one, null));
+    return unsorted(Window.ALL, new QuerySpec.Consumer(needed, true, Reading.AT_ONCE, one, null));
   }
 
   /** The same query if one document for each value at a path is enough. */
@@ -147,7 +149,8 @@ public final class ParsedQuery {
     if (one.pick() == OnePerValue.Pick.EACH_ELEMENT) {
       return distinctOnly(one.path());
     }
-    QuerySpec.Consumer group = new QuerySpec.Consumer(spec.needed(), false, false, one, null);
+    QuerySpec.Consumer group =
+        new QuerySpec.Consumer(spec.needed(), false, Reading.AT_ONCE, one, null);
     QuerySpec other = new QuerySpec(filter, sort, Window.ALL, spec.hint(), spec.collation(), group);
     return new ParsedQuery(request, filter, sort, null, other);
   }

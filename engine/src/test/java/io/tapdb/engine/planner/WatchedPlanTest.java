@@ -188,6 +188,17 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aSortForAGroupIsJudgedByAllOfItsWork() {
+    String stages =
+        "[{$match: {$or: [{a: {$gte: 100}}, {b: {$lt: 3}}]}}, {$sort: {a: 1}},"
+            + " {$group: {_id: null, all: {$push: '$a'}}}]";
+    ExaminedWork work = new ExaminedWork();
+
+    assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(1);
+    assertThat(work.documents).isLessThanOrEqualTo(3);
+  }
+
+  @Test
   void aUnionThatSparesMostDocumentsBeatsOneScanThatBeginsBetter() {
     engine.createIndex("{key: {x: 1}}");
     for (int values : List.of(10, 12, 1, 10)) {
