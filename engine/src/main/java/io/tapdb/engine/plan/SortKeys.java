@@ -51,7 +51,7 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
         int[] own = scan instanceof IndexScan ? fieldsOf(pattern, scan.index()) : null;
         if (own != null) {
           order.fields.put(scan.index(), own);
-        } else if (!(scan instanceof Fetch || scan instanceof IdLookup)) {
+        } else if (!bringsDocuments(scan)) {
           return null;
         }
         byValues |= own == null || !scan.index().collation().equals(collation);
@@ -64,6 +64,10 @@ public record SortKeys(SortRows sort, Order order, Filter filter) implements Pla
         }
       }
       return order.fields.isEmpty() ? null : order;
+    }
+
+    private static boolean bringsDocuments(PlanNode step) {
+      return step instanceof Fetch || step instanceof IdLookup || step instanceof CoveredProjection;
     }
 
     private static Stream<PlanNode> branches(PlanNode step) {

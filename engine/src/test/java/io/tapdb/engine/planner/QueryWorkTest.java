@@ -436,6 +436,14 @@ class QueryWorkTest {
   }
 
   @Test
+  void aUnionSortsKeysBesideABranchThatItsIndexCovers() {
+    index("{zone: 1, at: 1}", "{x: 1, at: 1}");
+    examines(
+        "{$or: [{x: {$gte: 8}}, {zone: 1}]} | 5 | 360 | 5",
+        request -> top(5, "{at: 1}").apply(request).withProjection(Json.parse("{_id: 0, x: 1}")));
+  }
+
+  @Test
   void aUnionSortsKeysBesideDocumentsAndBesideKeysOfAnotherCollation() {
     index("{zone: 1, at: 1}", "{x: 1, at: -1}, collation: {locale: 'en'}", "{name: 1}");
     examines(
