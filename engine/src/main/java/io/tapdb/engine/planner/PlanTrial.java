@@ -187,8 +187,13 @@ final class PlanTrial {
     return outcomes;
   }
 
-  /** Looks for a plan that does the whole query with about as much as one has spent on a part. */
-  Outcome challenge(Reader reader, Candidate running, long spent, long returnedRows) {
+  /**
+   * Looks for a plan that does the whole query with about as much as one has spent on a part.
+   *
+   * @param documents those that it has read for the keys that it has spent
+   */
+  Outcome challenge(
+      Reader reader, Candidate running, long spent, long documents, long returnedRows) {
     Outcome undecided = new Outcome(running, Progress.NONE, 0, spent, 0, null);
     if (GROWTH * spent <= tooLittle) {
       return undecided;
@@ -205,9 +210,17 @@ final class PlanTrial {
         candidates.stream()
             .filter(each -> each != running && !(isReadOn && each.endsEarly()))
             .toList();
-    return rivals.isEmpty()
-        ? undecided
-        : new PlanTrial(rivals).round(reader, spent, Progress.FINISHED, null).getFirst();
+    if (rivals.isEmpty()) {
+      return undecided;
+    }
+    long worth = spent < LAST_BUDGET ? spent + (long) (DOCUMENT * documents) : spent;
+    Outcome best = new PlanTrial(rivals).round(reader, worth, Progress.FINISHED, null).getFirst();
+    return best.examined() <= spent || best.spent() <= worth ? best : undecided;
+  }
+
+  /** How much more a plan may examine beyond a later limit before it is challenged again. */
+  static long untilNextChallenge(long spent) {
+    return spent < LAST_BUDGET ? spent / 2 + 1 : spent;
   }
 
   /** The outcomes with the plan first that would end the query, if it ran and were watched. */

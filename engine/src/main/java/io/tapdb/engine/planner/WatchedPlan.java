@@ -120,7 +120,7 @@ final class WatchedPlan implements PlanNode {
       PlanTrial.Outcome best =
           untried && found < trial.firstBatch(current)
               ? trial.begin(reader, current).getFirst()
-              : trial.challenge(reader, current, spent, stats.advanced);
+              : trial.challenge(reader, current, spent, input().docsExamined(), stats.advanced);
       boolean fits = best.isDecided() && (stats.advanced == 0 || best.candidate().hasRecordIds());
       Candidate winner = fits ? best.candidate() : current;
       selection.retried(winner, best.examined(), winner == current);
@@ -141,11 +141,12 @@ final class WatchedPlan implements PlanNode {
 
     /**
      * A plan that is read beyond a later limit gives way only to one that needs less than it has
-     * spent. So it is looked at when that has doubled, and when it is enough for a scan.
+     * spent. So it is looked at when that has grown, and when it is enough for a scan.
      */
     private long untilNextLook(Candidate plan, long spent) {
       long untilScan = trial.hasScanAsRival(plan) ? reader.records() - spent : 0;
-      return untilScan > 0 ? Math.min(spent, untilScan) : spent;
+      long further = PlanTrial.untilNextChallenge(spent);
+      return untilScan > 0 ? Math.min(further, untilScan) : further;
     }
 
     @Override

@@ -214,6 +214,21 @@ class WatchedPlanTest {
   }
 
   @Test
+  void anIndexThatIsReadBeyondALaterLimitGivesWayToAsManyKeysWithFewDocuments() {
+    for (int limit : List.of(20, 25, 30, 35)) {
+      String stages =
+          "[{$match: {b: {$mod: [30, 0]}}}, {$project: {a: 1, shop: 1}}, {$match: {x: 1}},"
+              + " {$sort: {a: 1}}, {$limit: %d}]";
+      ExaminedWork work = new ExaminedWork();
+
+      assertThat(
+              work.aggregate(engine, TestEngine.pipeline(stages.formatted(limit), Value.MISSING)))
+          .isEmpty();
+      assertThat(work.documents).as("with %d", limit).isLessThanOrEqualTo(100);
+    }
+  }
+
+  @Test
   void aPlanThatTookOverForALaterLimitGivesWayAgainIfItIsReadBeyond() {
     for (int first : List.of(0, 2975)) {
       String stages =
