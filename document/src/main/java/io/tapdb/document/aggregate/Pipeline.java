@@ -266,10 +266,19 @@ public final class Pipeline {
    * input decides only where the new one stands among the others.
    */
   Dependencies neededValues() {
+    return neededValues(stages);
+  }
+
+  /** Those of them that are not only sorted by. */
+  Dependencies shownValues() {
+    return neededValues(stages.stream().filter(stage -> !(stage instanceof Sort)).toList());
+  }
+
+  private Dependencies neededValues(List<Stage> reading) {
     Dependencies all = dependencies();
     Dependencies needed = new Dependencies();
     Set<String> replaced = new HashSet<>();
-    for (Stage stage : all.isWhole() ? List.<Stage>of() : stages) {
+    for (Stage stage : all.isWhole() ? List.<Stage>of() : reading) {
       Dependencies read = new Dependencies();
       boolean isLast = stage.addNeededValues(read);
       read.paths().stream()

@@ -80,6 +80,12 @@ public record PushedDownFind(
     return sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
   }
 
+  /** The needed paths that are not only sorted by. */
+  public Dependencies shown() {
+    boolean sorts = !needed.isWhole() && rest.stages().stream().anyMatch(Sort.class::isInstance);
+    return sorts && seriesDemand() == null ? rest.shownValues() : needed;
+  }
+
   /** How the remaining stages read the documents. */
   public Reading reading() {
     return SortIntoFind.reading(rest.stages());

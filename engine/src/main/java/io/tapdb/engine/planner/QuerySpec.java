@@ -100,6 +100,11 @@ public record QuerySpec(
         : new QuerySpec(other, sort, window, hint, needed, shown, collation, consumer);
   }
 
+  /** The same if its consumer only sorts by all other fields than these. */
+  public QuerySpec showing(Dependencies fields) {
+    return new QuerySpec(filter, sort, window, hint, needed, fields, collation, consumer);
+  }
+
   /** The query for one branch of the filter. */
   QuerySpec branch(Filter part, SortPattern order, boolean whole) {
     Dependencies read = needed;

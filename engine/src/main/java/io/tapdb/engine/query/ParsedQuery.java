@@ -110,7 +110,7 @@ public final class ParsedQuery {
                 part.onePerValue(),
                 part.seriesDemand()));
     SearchFilters.of(part.filter()).checkAvailable(spec.needed().metadata());
-    return new ParsedQuery(request, part.filter(), part.sort(), null, spec);
+    return new ParsedQuery(request, part.filter(), part.sort(), null, spec.showing(part.shown()));
   }
 
   private static Dependencies reads(Projection projection, KeyRequest keys) {

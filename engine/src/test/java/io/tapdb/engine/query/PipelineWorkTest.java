@@ -66,6 +66,16 @@ class PipelineWorkTest {
   }
 
   @Test
+  void aLaterSortReadsNoDocumentsForItsNullsUnlessAStageShowsThem() {
+    examines(
+        """
+        {$unionWith: "none"}, {$match: {g: null}}, {$sort: {g: 1}}, {$project: {_id: 0, at: 1}} | 240 | 241 | 0
+        {$unionWith: "none"}, {$match: {g: null}}, {$sort: {g: 1}}, {$project: {_id: 0, g: 1}} | 240 | 241 | 240
+        {$unionWith: "none"}, {$match: {g: null}}, {$sort: {g: 1}}, {$project: {_id: 0, at: {$type: "$g"}}} | 240 | 241 | 240
+        """);
+  }
+
+  @Test
   void aUnionSortsKeysForALimitBehindOtherStages() {
     engine.createIndex("{key: {g: 1}}");
     examines(
