@@ -62,6 +62,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               CostTolerance::sortsBySparse),
           new CostTolerance(
               "In `$expr`, `$lte` also matches a missing field", CostTolerance::missesMissing),
+          new CostTolerance("so TapDB uses no sparse index", CostTolerance::missesBySparse),
           new CostTolerance("Different values can have the same key", CostTolerance::jumpsBlindly));
 
   /** The most keys that a document has in an index with an array. */
@@ -151,6 +152,18 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         .matcher(excess.mongod.plan())
         .results()
         .anyMatch(found -> request.contains("$lte: [\"$" + found.group(1) + "\""));
+  }
+
+  /** MongoDB has read one sparse index for such a condition, and that lacks some matches. */
+  private static boolean missesBySparse(Excess excess) {
+    Query query = excess.query;
+    BsonArray conditions = new BsonArray(List.of(query.filter()));
+    fieldsOf(excess.mongod.plan())
+        .forEach(path -> conditions.add(BsonDocument.parse("{'" + path + "': {$exists: false}}")));
+    return excess.mongod.scans().size() == 1
+        && Values.text(query.filter()).contains("$gt: MinKey")
+        && indexesOfMongod(excess).anyMatch(index -> index.containsKey("sparse"))
+        && excess.probe.count(query.as("count", "query", new BsonDocument("$and", conditions))) > 0;
   }
 
   private static boolean shareBit(FieldPath one, FieldPath other) {
