@@ -73,6 +73,16 @@ public record Candidate(
     return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
   }
 
+  /** Whether it reads the branches of an {@code $or} one after another. */
+  boolean hasUnion() {
+    return hasUnion(rows);
+  }
+
+  private static boolean hasUnion(PlanNode step) {
+    return step instanceof Union
+        || (step.inputs().size() == 1 && hasUnion(step.inputs().getFirst()));
+  }
+
   /** Whether it may meet several keys of a document: in arrays, or in the branches of a union. */
   boolean mayRepeatDocuments() {
     return mayRepeat(rows);

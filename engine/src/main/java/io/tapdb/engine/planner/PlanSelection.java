@@ -63,9 +63,11 @@ public final class PlanSelection {
       // its plans cannot count without reading
       return false;
     }
-    return sorted
-        ? spec.readsAllAtOnce() || candidates.stream().noneMatch(Candidate::ordered)
-        : spec.readsAll();
+    if (candidates.stream().noneMatch(Candidate::ordered) || spec.readsAllAtOnce()) {
+      return true;
+    }
+    // beside a union, the order usually takes a whole index with all its documents
+    return spec.readsAll() && (!sorted || candidates.stream().anyMatch(Candidate::hasUnion));
   }
 
   /**

@@ -199,6 +199,18 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aSortedUnionWithoutALimitIsJudgedByAllOfItsWork() {
+    engine.createIndex("{key: {x: 1, a: 1}}");
+    ExaminedWork work =
+        run(
+            TestEngine.query("{$or: [{a: {$gte: 0}}, {x: {$lt: 5}}]}")
+                .withSort(Json.parse("{a: -1}"))
+                .withProjection(Json.parse("{_id: 0, a: 1}")));
+
+    assertThat(work.documents).isZero();
+  }
+
+  @Test
   void aUnionThatSparesMostDocumentsBeatsOneScanThatBeginsBetter() {
     engine.createIndex("{key: {x: 1}}");
     for (int values : List.of(10, 12, 1, 10)) {
