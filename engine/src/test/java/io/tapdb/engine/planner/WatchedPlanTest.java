@@ -229,13 +229,12 @@ class WatchedPlanTest {
   void anIndexThatIsReadBeyondALaterLimitGivesWayToAsManyKeysWithFewDocuments() {
     for (int limit : List.of(20, 25, 30, 35)) {
       String stages =
-          "[{$match: {b: {$mod: [30, 0]}}}, {$project: {a: 1, shop: 1}}, {$match: {x: 1}},"
-              + " {$sort: {a: 1}}, {$limit: %d}]";
+          ("[{$match: {b: {$mod: [30, 0]}}}, {$project: {a: 1, shop: 1}}, {$match: {x: 1}},"
+                  + " {$sort: {a: 1}}, {$limit: %d}]")
+              .formatted(limit);
       ExaminedWork work = new ExaminedWork();
 
-      assertThat(
-              work.aggregate(engine, TestEngine.pipeline(stages.formatted(limit), Value.MISSING)))
-          .isEmpty();
+      assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).isEmpty();
       assertThat(work.documents).as("with %d", limit).isLessThanOrEqualTo(100);
     }
   }
@@ -243,16 +242,15 @@ class WatchedPlanTest {
   @Test
   void aPlanThatTookOverForALaterLimitGivesWayAgainIfItIsReadBeyond() {
     for (int first : List.of(0, 2975)) {
-      String stages =
-          "[{$match: {a: {$in: %s}}}, {$project: {b: 1}}, {$match: {$expr: {$lt: [{$ifNull: ['$x', '$b']}, 2860]}}},"
-              + " {$sort: {_id: -1}}, {$limit: 1}]";
       List<Integer> values =
           IntStream.range(0, 60).mapToObj(i -> i == 0 ? first : 2860 - i).toList();
+      String stages =
+          ("[{$match: {a: {$in: %s}}}, {$project: {b: 1}}, {$match: {$expr: {$lt: [{$ifNull: ['$x', '$b']}, 2860]}}},"
+                  + " {$sort: {_id: -1}}, {$limit: 1}]")
+              .formatted(values);
       ExaminedWork work = new ExaminedWork();
 
-      assertThat(
-              work.aggregate(engine, TestEngine.pipeline(stages.formatted(values), Value.MISSING)))
-          .hasSize(1);
+      assertThat(work.aggregate(engine, TestEngine.pipeline(stages, Value.MISSING))).hasSize(1);
       assertThat(work.documents).as("with %d", first).isLessThan(100);
     }
   }
