@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.function.Function;
 
 /**
  * Merges steps whose rows are sorted already, so that a query with a limit reads only the first few
@@ -21,18 +20,19 @@ public final class SortMerge implements PlanNode {
   /** A larger document is not held while it waits, but read again in its turn. */
   private static final int MAX_HELD_BYTES = 32 << 10;
 
+  /** Gives the bytes by which rows are merged. */
+  private interface Keys {
+    byte[] of(Row row, Reader reader, StageStats stats);
+  }
+
   private final List<PlanNode> inputs;
   private final SortPattern pattern;
-  private final Function<Row, byte[]> keys;
+  private final Keys keys;
   private final boolean backward;
   private final Filter filter;
 
   private SortMerge(
-      List<PlanNode> inputs,
-      SortPattern pattern,
-      Function<Row, byte[]> keys,
-      boolean backward,
-      Filter filter) {
+      List<PlanNode> inputs, SortPattern pattern, Keys keys, boolean backward, Filter filter) {
     this.inputs = inputs;
     this.pattern = pattern;
     this.keys = keys;
@@ -46,7 +46,18 @@ public final class SortMerge implements PlanNode {
    * @param filter tests a document that is read again from a later snapshot
    */
   public static SortMerge ofDocuments(List<PlanNode> inputs, SortPattern pattern, Filter filter) {
-    return new SortMerge(inputs, pattern, row -> pattern.keyOf(row.document), false, filter);
+    return new SortMerge(
+        inputs, pattern, (row, reader, stats) -> pattern.keyOf(row.document), false, filter);
+  }
+
+  /**
+   * Merges steps of which some return only index keys.
+   *
+   * @param filter tests a document that is read from a later snapshot than its key
+   */
+  public static SortMerge ofKeys(
+      List<PlanNode> inputs, SortPattern pattern, KeyOrder order, Filter filter) {
+    return new SortMerge(inputs, pattern, order::keyOf, false, filter);
   }
 
   /**
@@ -62,7 +73,8 @@ public final class SortMerge implements PlanNode {
       List<IndexField> constants,
       boolean backward,
       Filter filter) {
-    return new SortMerge(scans, pattern, row -> after(constants, row), backward, filter);
+    return new SortMerge(
+        scans, pattern, (row, reader, stats) -> after(constants, row), backward, filter);
   }
 
   private static byte[] after(List<IndexField> constants, Row row) {
@@ -159,7 +171,7 @@ public final class SortMerge implements PlanNode {
 
     private void refill(Head head) {
       if (head.input.next(head.row)) {
-        head.key = node.keys.apply(head.row);
+        head.key = node.keys.of(head.row, reader, stats);
         head.snapshot = reader.number();
         head.released = head.row.document != null && head.row.document.length() > MAX_HELD_BYTES;
         if (head.released) {
@@ -181,7 +193,7 @@ public final class SortMerge implements PlanNode {
       return row.document != null
           && (head.snapshot == reader.number()
               || (node.filter.matches(row.document)
-                  && Arrays.equals(head.key, node.keys.apply(row))));
+                  && Arrays.equals(head.key, node.keys.of(row, reader, stats))));
     }
 
     /** A key from an earlier snapshot says nothing about its document unless it is still there. */

@@ -3,6 +3,7 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.IndexScan;
+import io.tapdb.engine.plan.KeyOrder;
 import io.tapdb.engine.plan.MatchMetadata;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.SeriesMerge;
@@ -35,9 +36,9 @@ public record Candidate(
     }
     Function<PlanNode, SortRows> sort =
         input -> new SortRows(input, spec.sort(), spec.wanted(), memory);
-    SortKeys.Order byKeys =
+    KeyOrder byKeys =
         keys != rows && !window.equals(Window.ALL)
-            ? SortKeys.Order.of(keys, spec.sort(), spec.collation())
+            ? KeyOrder.of(keys, spec.sort(), spec.collation())
             : null;
     return byKeys == null
         ? new Candidate(access.name(), rows, sort::apply, false, window)

@@ -8,8 +8,8 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Or;
 import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.plan.Fetch;
+import io.tapdb.engine.plan.KeyOrder;
 import io.tapdb.engine.plan.PlanNode;
-import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortMerge;
 import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
@@ -161,9 +161,15 @@ final class OrAccess {
     if (!branches.isEmpty() && scans <= MAX_MERGED) {
       QuerySpec spec = paths.scope().spec();
       List<PlanNode> inputs =
-          branches.stream().map(ways -> best(ways, Access::rows, true)).toList();
-      PlanNode merge = SortMerge.ofDocuments(inputs, spec.sort(), spec.filter());
-      found.add(new Access(name, tested(merge, beside), true, areNarrow(branches)));
+          branches.stream().map(ways -> best(ways, this::sortable, true)).toList();
+      KeyOrder order = KeyOrder.of(new Union(inputs), spec.sort(), spec.collation());
+      PlanNode merge =
+          order == null
+              ? SortMerge.ofDocuments(inputs, spec.sort(), spec.filter())
+              : SortMerge.ofKeys(inputs, spec.sort(), order, spec.filter());
+      PlanNode rows =
+          order != null && beside.isEmpty() ? new Fetch(merge, null) : tested(merge, beside);
+      found.add(new Access(name, rows, true, areNarrow(branches)));
     }
   }
 
@@ -218,7 +224,7 @@ final class OrAccess {
 
   private boolean hasSortKeys(Access way) {
     QuerySpec spec = paths.scope().spec();
-    return SortKeys.Order.of(withoutNeedlessFetch(way), spec.sort(), spec.collation()) != null;
+    return KeyOrder.of(withoutNeedlessFetch(way), spec.sort(), spec.collation()) != null;
   }
 
   /** The keys of a way if they can be sorted, and otherwise its documents. */
@@ -234,7 +240,10 @@ final class OrAccess {
   private PlanNode best(List<Access> ways, Function<Access, PlanNode> step, boolean merged) {
     QuerySpec spec = paths.scope().spec();
     // the rows of a union are all sorted, however few are returned
-    Window window = new Window(0, merged || spec.sort() == null ? spec.wanted() : 0);
+    Window window =
+        merged || spec.sort() == null
+            ? new Window(spec.window().skip(), spec.window().limit())
+            : Window.ALL;
     List<Candidate> rivals = new ArrayList<>();
     for (Access way : ways) {
       PlanNode rows = step.apply(way);

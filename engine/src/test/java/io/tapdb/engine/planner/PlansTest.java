@@ -151,7 +151,7 @@ class PlansTest {
     assertThat(keys(listed)).isEqualTo(7);
     assertThat(stat(engine.explain(listed), "totalDocsExamined")).isEqualTo(5);
     FindRequest either = top(5, "{$or: [{a: 1}, {tags: 20}]}", "{t: 1}");
-    assertThat(engine.plan(either)).isEqualTo("LIMIT < SORT_MERGE");
+    assertThat(engine.plan(either)).isEqualTo("LIMIT < FETCH < SORT_MERGE");
     assertThat(keys(either)).isLessThan(10);
   }
 

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
-import static io.tapdb.document.QueryFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
@@ -20,65 +18,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How many keys and documents queries examine, and that they find what a scan finds. */
-class QueryWorkTest {
-  private static final Value NATURAL = Value.of(Json.parse("{$natural: 1}"));
+class QueryWorkTest extends WorkFixture {
   private static final Collation ENGLISH = Collation.of(Value.of(Json.parse("{locale: 'en'}")));
-
-  private final TestEngine engine = new TestEngine();
-
-  @BeforeEach
-  void fill() {
-    engine.insert(IntStream.range(0, 800).mapToObj(QueryWorkTest::document).toList());
-  }
-
-  private static Doc document(int i) {
-    return Json.parse(
-        """
-        {_id: %d, zone: %d, at: %d, name: 'Name%d', gone: %s, %s tags: [%s],
-         items: [{k: %d, v: %d}, {k: 9, v: 900}], x: %d}
-        """
-            .formatted(
-                i,
-                i % 4,
-                i,
-                i,
-                i % 100 == 0 ? i : null,
-                i % 100 == 0 ? "rare: " + i + "," : "",
-                i % 100 == 0 ? "'stock', 'gold'" : i % 2 == 0 ? "'stock'" : "",
-                i % 3,
-                i,
-                i % 10));
-  }
-
-  private void index(String... keys) {
-    Stream.of(keys).forEach(key -> engine.createIndex("{key: " + key + "}"));
-  }
-
-  /** Table rows: the filter, the number of results, the most keys, the most documents. */
-  private void examines(String text, UnaryOperator<FindRequest> options) {
-    for (String[] row : table(text)) {
-      FindRequest request = options.apply(TestEngine.query(row[0]));
-      ExaminedWork work = new ExaminedWork();
-      assertThat(work.find(engine, request))
-          .as(row[0])
-          .hasSize(Integer.parseInt(row[1]))
-          .containsExactlyInAnyOrderElementsOf(engine.find(request.withHint(NATURAL)));
-      assertThat(work.keys).as("keys of " + row[0]).isLessThanOrEqualTo(Long.parseLong(row[2]));
-      assertThat(work.documents).as(row[0]).isLessThanOrEqualTo(Long.parseLong(row[3]));
-    }
-  }
-
-  private void examines(String text) {
-    examines(text, request -> request);
-  }
-
-  private static UnaryOperator<FindRequest> top(int count, String sort) {
-    return request -> request.withSort(Json.parse(sort)).withWindow(0, count);
-  }
 
   @Test
   void theExpressionsOfMappersUseIndexes() {
@@ -265,24 +209,6 @@ class QueryWorkTest {
   }
 
   @Test
-  void branchesThatAddUpToAllDocumentsScanTheCollection() {
-    index("{zone: 1}");
-    examines(
-        "{$or: [{zone: {$gte: 0}, x: {$gt: 2}}, {zone: 1, name: {$ne: 'x'}}]} | 600 | 0 | 800");
-  }
-
-  @Test
-  void aBranchThatTwoListsShareIsPlannedOnce() {
-    index("{at: 1}", "{zone: 1}");
-    examines(
-        """
-        {$and: [{$or: [{at: {$lt: 2}}, {zone: 1}]}, {$or: [{zone: 2}, {at: {$lt: 2}}]}]} | 2 | 2 | 2
-        {$and: [{$or: [{at: {$lt: 2}}, {zone: 1}]}, {$or: [{x: 3}, {at: {$lt: 2}}]}]} | 42 | 202 | 202
-        {$and: [{$or: [{at: 2}, {zone: 1}]}, {$or: [{at: {$ne: 2}}, {zone: 3}]}]} | 200 | 800 | 800
-        """);
-  }
-
-  @Test
   void aListOfOneValueIsKnownAsItsEquality() {
     examines(
         """
@@ -425,39 +351,6 @@ class QueryWorkTest {
   }
 
   @Test
-  void aBranchOfAUnionSortsByNullsWithoutTheirDocuments() {
-    index("{zone: 1, rare: 1}", "{at: 1}");
-    examines(
-        "{$or: [{zone: 0}, {at: {$lt: 3}}]} | 202 | 203 | 3",
-        request ->
-            request
-                .withSort(Json.parse("{rare: -1}"))
-                .withProjection(Json.parse("{_id: 0, zone: 1}")));
-  }
-
-  @Test
-  void aUnionSortsKeysBesideABranchThatItsIndexCovers() {
-    index("{zone: 1, at: 1}", "{x: 1, at: 1}");
-    examines(
-        "{$or: [{x: {$gte: 8}}, {zone: 1}]} | 5 | 360 | 5",
-        request -> top(5, "{at: 1}").apply(request).withProjection(Json.parse("{_id: 0, x: 1}")));
-  }
-
-  @Test
-  void aUnionSortsKeysBesideDocumentsAndBesideKeysOfAnotherCollation() {
-    index("{zone: 1, at: 1}", "{x: 1, at: -1}, collation: {locale: 'en'}", "{name: 1}");
-    examines(
-        """
-        {$or: [{zone: {$gt: 2}}, {_id: 798}]} | 3 | 201 | 3
-        {$or: [{zone: {$gt: 2}}, {x: {$gt: 8}}]} | 3 | 280 | 3
-        {$or: [{zone: {$gt: 2}}, {name: 'Name798', gone: null}]} | 3 | 201 | 3
-        {$or: [{zone: {$gt: 2}}, {name: {$gt: 'Name97'}}]} | 3 | 202 | 5
-        {$or: [{zone: {$gt: 2}}, {at: {$gt: 9}, $or: [{zone: {$lt: 1}}, {x: {$gt: 8}}]}]} | 3 | 490 | 3
-        """,
-        top(3, "{at: -1}"));
-  }
-
-  @Test
   void aSortOfKeysLeavesOutWhatChangesBeforeItsBatch() {
     index("{zone: 1, x: 1, at: 1}");
     FindRequest request = top(4, "{at: -1}").apply(TestEngine.query("{zone: 3, x: {$gt: 0}}"));
@@ -468,18 +361,6 @@ class QueryWorkTest {
     assertThat(engine.drain(cursor))
         .extracting(each -> Json.parse(each).get("_id").int32())
         .containsExactly(795, 787);
-  }
-
-  @Test
-  void eachBranchTakesItsOwnBestIndexAndEqualScansAreShared() {
-    index("{zone: 1}", "{at: 1}", "{name: 1}");
-    examines(
-        """
-        {$or: [{zone: {$lt: 9}, at: {$lt: 2}}, {zone: {$lt: 0}, at: {$gt: 0}}, {name: "Name9"}]} | 3 | 3 | 3
-        {$or: [{zone: 1, x: 1}, {zone: 1, x: 3}, {zone: 1, gone: 7}, {name: "Name8"}]} | 81 | 201 | 201
-        """);
-    String ids = IntStream.range(0, 400).boxed().toList().toString();
-    examines("{_id: {$in: " + ids + "}, name: 'Name3'} | 1 | 1 | 1");
   }
 
   @Test
