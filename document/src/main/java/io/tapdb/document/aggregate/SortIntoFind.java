@@ -73,24 +73,33 @@ final class SortIntoFind {
    * stage before it reads all rows.
    */
   static long laterLimit(List<Stage> stages, int from) {
-    double skipped = 0;
-    for (Stage stage : stages.subList(from, stages.size())) {
-      if (!handlesEachRow(stage) && !streams(stage)) {
-        // the cast ends at the largest number, where a sum of longs would overflow
-        return stage instanceof Limit limit ? (long) (skipped + limit.count()) : 0;
-      }
-      skipped += stage instanceof Skip skip ? skip.count() : 0;
+    int end = endOfStream(stages, from);
+    if (end == stages.size() || !(stages.get(end) instanceof Limit limit)) {
+      return 0;
     }
-    return 0;
+    double rows = limit.count();
+    for (Stage stage : stages.subList(from, end)) {
+      rows += stage instanceof Skip skip ? skip.count() : 0;
+    }
+    // the cast ends at the largest number, where a sum of longs would overflow
+    return (long) rows;
   }
 
   static Reading reading(List<Stage> stages) {
-    for (Stage stage : stages) {
-      if (!handlesEachRow(stage) && !streams(stage)) {
-        return stage instanceof Limit ? Reading.UP_TO_LIMIT : Reading.AT_ONCE;
-      }
+    int end = endOfStream(stages, 0);
+    if (end == stages.size()) {
+      return Reading.BY_CURSOR;
     }
-    return Reading.BY_CURSOR;
+    return stages.get(end) instanceof Limit ? Reading.UP_TO_LIMIT : Reading.AT_ONCE;
+  }
+
+  /** The place of the first stage that limits the rows or waits for all of them. */
+  private static int endOfStream(List<Stage> stages, int from) {
+    int at = from;
+    while (at < stages.size() && (handlesEachRow(stages.get(at)) || streams(stages.get(at)))) {
+      at++;
+    }
+    return at;
   }
 
   private static boolean streams(Stage stage) {
