@@ -13,15 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Goal: the comparison of costs finds what it should, and excuses no more. Needs no server. */
 class CostJudgingTest {
   /** Gives the same answer to every further request. */
-  private record Further(long matches, boolean isCostly) implements CostTolerance.Probe {
-    @Override
-    public long count(BsonDocument count) {
-      return matches;
+  private record Further(long matches, boolean isCostly, List<BsonDocument> indexes)
+      implements CostTolerance.Probe {
+    Further(long matches, boolean isCostly) {
+      this(matches, isCostly, List.of());
     }
 
     @Override
-    public List<BsonDocument> indexes() {
-      return List.of();
+    public long count(BsonDocument count) {
+      return matches;
     }
 
     @Override
@@ -162,6 +162,28 @@ class CostJudgingTest {
             new Further(0, true));
 
     assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(may);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {$minKey: 1} | sparse | 5 | true
+          {$minKey: 1} | sparse | 0 | false
+          {$minKey: 1} | unique | 5 | false
+          7            | sparse | 5 | false
+          """)
+  void aSparseIndexIsExcusedOnlyIfItLacksMatches(
+      String bound, String option, long lacking, boolean isExcused) {
+    BsonDocument index = BsonDocument.parse("{key: {a: 1}, " + option + ": true}");
+    CostTolerance.Excess excess =
+        new CostTolerance.Excess(
+            new Query(BsonDocument.parse("{count: 'c', query: {a: {$gt: " + bound + "}}}")),
+            new Cost(10, 10, false, "IXSCAN { a: 1 }"),
+            new Cost(0, 900, false, "COLLSCAN"),
+            new Further(lacking, true, List.of(index)));
+    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(isExcused);
   }
 
   @Test
