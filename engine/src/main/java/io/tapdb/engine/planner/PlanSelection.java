@@ -57,7 +57,12 @@ public final class PlanSelection {
     this.known = entry != null && entry.rivals().equals(names()) ? entry : null;
   }
 
-  /** Whether the whole work of a plan matters more than how soon it has its first rows. */
+  /**
+   * Whether the whole work of a plan matters more than how soon it has its first rows. It does if
+   * all plans sort or all rows are read, but a client that reads in the order of an index may stop
+   * early. Beside a union that hope is too costly: the order then usually takes a whole index with
+   * all its documents.
+   */
   private boolean judgesWhole(QuerySpec spec) {
     if (collection.isTimeSeries()) {
       // its plans cannot count without reading
@@ -66,7 +71,6 @@ public final class PlanSelection {
     if (candidates.stream().noneMatch(Candidate::ordered) || spec.readsAllAtOnce()) {
       return true;
     }
-    // beside a union, the order usually takes a whole index with all its documents
     return spec.readsAll() && (!sorted || candidates.stream().anyMatch(Candidate::hasUnion));
   }
 
