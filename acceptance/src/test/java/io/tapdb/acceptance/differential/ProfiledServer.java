@@ -27,6 +27,7 @@ final class ProfiledServer implements AutoCloseable {
   static final int TOO_LARGE = -1;
 
   private static final int MAX_REPLY_BYTES = 3 << 20;
+  private static final int INSERTED_AT_ONCE = 10_000;
   private static final BsonInt32 ONE_BATCH = new BsonInt32(1_000_000);
   private static final BsonDocument LAST_RECORD =
       BsonDocument.parse(
@@ -64,15 +65,19 @@ final class ProfiledServer implements AutoCloseable {
   }
 
   void fill(Shop shop) {
-    shop.collections()
-        .forEach(
-            (name, documents) ->
-                client.require(
-                    new BsonDocument("insert", new BsonString(name))
-                        .append("documents", new BsonArray(documents))));
+    shop.collections().forEach(this::insert);
     Shop.VIEWS.forEach(view -> client.require(view.clone()));
     // or MongoDB logs every request on a busy machine
     client.require("{profile: 2, slowms: 100000}");
+  }
+
+  private void insert(String collection, List<BsonDocument> documents) {
+    for (int from = 0; from < documents.size(); from += INSERTED_AT_ONCE) {
+      int to = Math.min(documents.size(), from + INSERTED_AT_ONCE);
+      client.require(
+          new BsonDocument("insert", new BsonString(collection))
+              .append("documents", new BsonArray(documents.subList(from, to))));
+    }
   }
 
   void hide(Workload.Index index, boolean isHidden) {

@@ -44,6 +44,9 @@ final class Shop {
             twice: {$multiply: ['$total', 2]}}}, {$project: {email: 0}}]},
           {create: 'united', viewOn: 'orders', pipeline: [{$unionWith: 'archive'}]}""");
 
+  /** The least number of orders. Beyond 16,000 a trial no longer sees the whole of a query. */
+  private static final int ORDERS = Integer.getInteger("orders", 3000);
+
   private static final int USERS = 200;
   private static final int ARCHIVED = 600;
   private static final long START_MILLIS = 1_600_000_000_000L;
@@ -58,7 +61,7 @@ final class Shop {
 
   Shop(RandomGenerator random) {
     this.random = random;
-    int orders = random.nextInt(3000, 5001);
+    int orders = random.nextInt(ORDERS, ORDERS * 5 / 3 + 1);
     collections.put("orders", IntStream.range(0, orders).mapToObj(this::order).toList());
     collections.put(
         "archive", IntStream.range(orders, orders + ARCHIVED).mapToObj(this::order).toList());
@@ -79,7 +82,7 @@ final class Shop {
             .append("at", date(id))
             .append("total", new BsonInt32(skewed(2000)))
             .append("name", new BsonString(any(NAMES) + random.nextInt(400)))
-            .append("email", new BsonString("u" + id * 7919 % 10_007 + "@example.org"))
+            .append("email", new BsonString("u" + scattered(id) + "@example.org"))
             .append("active", BsonBoolean.valueOf(!oneIn(50)))
             .append("deleted", oneIn(100) ? date(id + 100) : BsonNull.VALUE)
             .append("scores", several(3, () -> below(1000)))
@@ -108,6 +111,12 @@ final class Shop {
         .append("name", new BsonString(any(NAMES) + random.nextInt(400)))
         .append("city", city())
         .append("friends", several(3, () -> below(USERS)));
+  }
+
+  /** Far from the order of the ids, and different for each. */
+  private static int scattered(int id) {
+    int rest = id % 10_007;
+    return id - rest + rest * 7919 % 10_007;
   }
 
   /** Nearly in the order of the ids, and different for each. */
