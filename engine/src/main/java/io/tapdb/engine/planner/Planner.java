@@ -187,7 +187,8 @@ public final class Planner {
     found.addAll(paths.optional());
     boolean narrow = hasNarrow(found);
     found.addAll(branches.all());
-    if (!narrow && isFreeToChoose()) {
+    // a narrow way is at most twice a scan, but may lose to one that repeats documents and is more
+    if ((!narrow || (!repeated && anyRepeats(uses, branches))) && isFreeToChoose()) {
       boolean looksFurther = !repeated && !hasNarrow(found);
       addWideWays(uses, looksFurther, found);
     }
@@ -206,6 +207,15 @@ public final class Planner {
     return false;
   }
 
+  private static boolean anyRepeats(List<IndexAccess> uses, OrAccess branches) {
+    for (IndexAccess use : uses) {
+      if (use.choice().isBounded() && use.choice().bounds().mayRepeatDocuments()) {
+        return true;
+      }
+    }
+    return !branches.all().isEmpty();
+  }
+
   /** Not where the answer shows the plan: by index keys, or the order of a capped collection. */
   private boolean isFreeToChoose() {
     return hint == Hint.NONE
@@ -217,7 +227,7 @@ public final class Planner {
   }
 
   /**
-   * Where no single index narrows the query down, a scan of the collection competes, or one of
+   * Where an index may not narrow the query down, a scan of the collection competes, or one of
    * keys.
    */
   private void addWideWays(List<IndexAccess> uses, boolean looksFurther, List<Access> found) {

@@ -96,6 +96,15 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aCachedPlanThatRepeatsDocumentsGivesWayToAScanAlsoBesideAWideRange() {
+    engine.createIndex("{key: {tags: 1}}");
+    engine.update("{}", "{$set: {tags: ['a', 'b']}}", true, false);
+    run("{a: {$lt: 2990}, tags: {$nin: ['a', 'b']}}");
+    ExaminedWork work = run("{a: {$lt: 2990}, tags: {$nin: ['c', 'd']}}");
+    assertThat(work.keys + work.documents).isLessThanOrEqualTo(6000);
+  }
+
+  @Test
   void anIndexForTheOrderGivesWayWhenALaterLimitIsNotReached() {
     engine.createIndex("{key: {x: 1}}");
     String stages =
