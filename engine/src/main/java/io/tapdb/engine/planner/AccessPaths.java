@@ -11,6 +11,7 @@ import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.index.WildcardKeys;
+import io.tapdb.engine.plan.CoveredProjection;
 import io.tapdb.engine.plan.IdLookup;
 import io.tapdb.engine.plan.Reader;
 import java.util.ArrayList;
@@ -123,10 +124,7 @@ final class AccessPaths {
     for (Interval point : listed.intervals().list()) {
       ids.add(point.low());
     }
-    // of many ids, a scan of the keys may spare some documents
-    boolean spares =
-        on.size() > 1 || scope.spec().window().skip() > 0 || scope.spec().needsOnly(ID);
-    if (ids.size() > (scope.spec().sort() != null ? 1 : spares ? FEW_IDS : Integer.MAX_VALUE)) {
+    if (scope.spec().sort() != null ? ids.size() > 1 : ids.size() > FEW_IDS && keysSpare(on)) {
       return null;
     }
     for (Predicates.Predicate each : on) {
@@ -140,6 +138,19 @@ final class AccessPaths {
     }
     Filter filter = left.isEmpty() ? null : Filters.and(left);
     return new Access(IndexEntry.ID_NAME, new IdLookup(index, ids, filter), true);
+  }
+
+  /** Whether a scan of keys may spare documents of a list of ids, given all conditions on them. */
+  private boolean keysSpare(List<Predicates.Predicate> onId) {
+    QuerySpec spec = scope.spec();
+    return onId.size() > 1
+        || spec.window().skip() > 0
+        || spec.needsOnly(ID)
+        || scope.indexes().stream()
+            .anyMatch(
+                index ->
+                    IndexField.holding(ID, index.fields()) == 0
+                        && CoveredProjection.canCover(index, spec.needed()));
   }
 
   /** Whether no other way can be much better than this one {@linkplain #byId by id}. */

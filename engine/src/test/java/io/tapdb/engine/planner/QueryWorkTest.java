@@ -237,6 +237,14 @@ class QueryWorkTest extends WorkFixture {
   }
 
   @Test
+  void manyIdsAreReadFromAnIndexThatCoversTheQuery() {
+    index("{_id: 1, name: 1}");
+    examines(
+        "{_id: {$in: " + IntStream.range(0, 200).boxed().toList() + "}} | 200 | 200 | 0",
+        request -> request.withProjection(Json.parse("{name: 1}")));
+  }
+
+  @Test
   void idsThatAnotherConditionRulesOutAreNotLookedUp() {
     examines(
         """
