@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.plan.PlanNode;
+import java.util.function.Predicate;
 
 /**
  * One way to find the documents that match a filter.
@@ -10,9 +12,11 @@ import io.tapdb.engine.plan.PlanNode;
  * @param rows returns each matching document once, with its record id
  * @param ordered whether the rows need no sort: the query has none, or they come in its order
  * @param narrow false if it may well read more than a scan of the collection, as for a negation
+ * @param reaches a guess whether a document lies within its bounds; false if that is not known
  */
-public record Access(String name, PlanNode rows, boolean ordered, boolean narrow) {
+public record Access(
+    String name, PlanNode rows, boolean ordered, boolean narrow, Predicate<Doc> reaches) {
   public Access(String name, PlanNode rows, boolean ordered) {
-    this(name, rows, ordered, true);
+    this(name, rows, ordered, true, document -> false);
   }
 }

@@ -3,6 +3,7 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Or;
@@ -15,6 +16,7 @@ import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Plans an {@code $or} with an index for each branch. The conditions next to it are pushed into
@@ -169,7 +171,7 @@ final class OrAccess {
               : SortMerge.ofKeys(inputs, spec.sort(), order, spec.filter());
       PlanNode rows =
           order != null && beside.isEmpty() ? new Fetch(merge, null) : tested(merge, beside);
-      found.add(new Access(name, rows, true, areNarrow(branches)));
+      found.add(over(branches, name, rows, true));
     }
   }
 
@@ -199,7 +201,7 @@ final class OrAccess {
                 .anyMatch(way -> step.apply(way) != way.rows());
     PlanNode rows =
         lacksDocuments && beside.isEmpty() ? new Fetch(union, null) : tested(union, beside);
-    found.add(new Access(name, rows, spec.sort() == null, areNarrow(branches)));
+    found.add(over(branches, name, rows, spec.sort() == null));
   }
 
   /**
@@ -247,15 +249,22 @@ final class OrAccess {
     List<Candidate> rivals = new ArrayList<>();
     for (Access way : ways) {
       PlanNode rows = step.apply(way);
-      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window));
+      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window, way.reaches()));
     }
     return rivals.size() == 1
         ? rivals.getFirst().rows()
         : new CheapestWay(rivals, paths.scope().reader());
   }
 
-  private static boolean areNarrow(List<List<Access>> branches) {
-    return branches.stream().allMatch(ways -> ways.stream().anyMatch(Access::narrow));
+  /** The way that reads all branches, each by the best of its ways. */
+  private static Access over(
+      List<List<Access>> branches, String name, PlanNode rows, boolean ordered) {
+    boolean narrow = branches.stream().allMatch(ways -> ways.stream().anyMatch(Access::narrow));
+    Predicate<Doc> reaches =
+        document ->
+            branches.stream()
+                .anyMatch(ways -> ways.stream().allMatch(way -> way.reaches().test(document)));
+    return new Access(name, rows, ordered, narrow, reaches);
   }
 
   private static PlanNode tested(PlanNode rows, List<Filter> conditions) {

@@ -81,7 +81,8 @@ public final class PlanSelection {
    * @param repeated whether the query runs for each row of a join
    */
   public QueryPlan toRun(Reader reader, boolean repeated) {
-    if (known == null) {
+    Candidate cached = known == null ? null : candidates.get(known.rivals().indexOf(known.name()));
+    if (cached == null || isDoubtfulScan(cached, reader)) {
       PlanTrial.Outcome best = remembered(reader);
       Candidate winner = best.candidate();
       if (!best.isFinal()) {
@@ -91,9 +92,19 @@ public final class PlanSelection {
           ? QueryPlan.of(winner)
           : watched(winner, WatchedPlan.FINAL, false);
     }
-    Candidate cached = candidates.get(known.rivals().indexOf(known.name()));
     long usual = known.wins() < TRUSTED ? 0 : PlanTrial.GROWTH * known.works();
     return watched(cached, Math.max(repeated ? NEGLIGIBLE_IN_JOIN : NEGLIGIBLE, usual), true);
+  }
+
+  /**
+   * Whether the watch could not tell that a cached scan is wrong for these values. A long one may
+   * waste nothing while it is watched, and a trusted one never does more than its usual work.
+   */
+  private boolean isDoubtfulScan(Candidate cached, Reader reader) {
+    return cached.isScan()
+        && !cached.endsEarly()
+        && (reader.records() > WatchedPlan.MAX_RETURNED
+            || (known.wins() >= TRUSTED && trial.hasShortRival(reader, cached)));
   }
 
   private QueryPlan watched(Candidate first, long tolerated, boolean cached) {

@@ -170,7 +170,15 @@ final class PlanTrial {
       return outcomes;
     }
     tooLittle = LAST_BUDGET;
-    return grow(reader, running, Progress.BATCH);
+    return ScanSample.correct(grow(reader, running, Progress.BATCH), reader);
+  }
+
+  /** Whether another plan than a scan finishes with half as many keys as that has documents. */
+  boolean hasShortRival(Reader reader, Candidate scan) {
+    List<Candidate> rivals = candidates.stream().filter(each -> each != scan).toList();
+    return new PlanTrial(rivals)
+        .attemptAll(reader, reader.records() / 2, Progress.FINISHED, null).stream()
+            .anyMatch(Outcome::isDecided);
   }
 
   /** Rounds with ever more budget, until a plan reaches one of the goals. */
@@ -206,16 +214,20 @@ final class PlanTrial {
           .getFirst();
     }
     // a long query is not run twice: only a rival that needs less than was spent is worth a change
+    boolean endsBeforeScan = !isReadOn && !running.mayRepeatDocuments() && spent < reader.records();
     List<Candidate> rivals =
         candidates.stream()
             .filter(each -> each != running && !(isReadOn && each.endsEarly()))
+            .filter(each -> !(endsBeforeScan && each.isScan()))
             .toList();
     if (rivals.isEmpty()) {
       return undecided;
     }
-    long worth = spent < LAST_BUDGET ? spent + (long) (DOCUMENT * documents) : spent;
+    long worth = spent + (long) (DOCUMENT * documents);
     Outcome best = new PlanTrial(rivals).round(reader, worth, Progress.FINISHED, null).getFirst();
-    return best.examined() <= spent || best.spent() <= worth ? best : undecided;
+    // while little is spent, the rival's keys tell enough; a scan examines nothing else
+    boolean byKeys = spent < LAST_BUDGET || best.candidate().isScan();
+    return best.spent() <= worth || (byKeys && best.examined() <= spent) ? best : undecided;
   }
 
   /** How much more a plan may examine beyond a later limit before it is challenged again. */

@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class WatchedPlan implements PlanNode {
   /** After so many rows, to remember them costs more than a late change of plans is worth. */
-  private static final int MAX_RETURNED = 100_000;
+  static final int MAX_RETURNED = 100_000;
 
   /** The waste of a plan that has finished this query in a trial: it is never doubted. */
   static final long FINAL = Long.MAX_VALUE;

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
+import io.tapdb.engine.ExaminedWork;
+import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.store.StoreSettings;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Plans that read more than a trial does, or than is watched, and when they give way. */
+class LongQueriesTest {
+  private final TestEngine engine = new TestEngine(StoreSettings.ofHeap(1 << 30), Runnable::run);
+
+  private void fill(int documents) {
+    engine.createIndex("{key: {at: 1}}");
+    for (int from = 0; from < documents; from += 1000) {
+      engine.insert(
+          IntStream.range(from, from + 1000).mapToObj(LongQueriesTest::document).toList());
+    }
+  }
+
+  private static Doc document(int i) {
+    return new DocWriter().put("_id", i).put("at", i).put("x", i % 10).put("y", i % 7 / 6).build();
+  }
+
+  private ExaminedWork run(String filter, int results) {
+    ExaminedWork work = new ExaminedWork();
+    assertThat(work.find(engine, TestEngine.query(filter))).hasSize(results);
+    return work;
+  }
+
+  private static String before(int at) {
+    return "{at: {$not: {$gte: " + at + "}}}";
+  }
+
+  @Test
+  void aScanThatHasOftenWonStillGivesWayToAFewKeys() {
+    fill(2000);
+    for (int turn = 0; turn < 12; turn++) {
+      assertThat(run(before(1900), 1900).plan).isEqualTo("COLLSCAN");
+    }
+    assertThat(run(before(1900), 1900).tried).isLessThanOrEqualTo(1000);
+    assertThat(run(before(2), 2).documents).isLessThanOrEqualTo(2);
+  }
+
+  @Test
+  @Tag("full")
+  void aLongPlanGivesWayByItsKeysAndDocumentsTogether() {
+    fill(40_000);
+    engine.createIndex("{key: {y: 1}}");
+    engine.createIndex("{key: {at: 1, x: 1}}");
+    for (int y : new int[] {2, 0}) {
+      FindRequest none = TestEngine.query("{y: " + y + ", x: {$mod: [20, 19]}}");
+      ExaminedWork work = new ExaminedWork();
+      assertThat(work.find(engine, none.withSort(Json.parse("{at: 1}")).withWindow(0, 5)))
+          .isEmpty();
+      assertThat(work.documents).isZero();
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aScanWinsAgainstAnIndexThatLeavesNothingOutThoughNothingMatches() {
+    fill(40_000);
+    assertThat(run("{at: {$ne: -1}, x: -1}", 0).keys).isZero();
+    assertThat(run("{at: {$not: {$gte: 17000}}, x: -1}", 0).documents).isEqualTo(17_000);
+  }
+
+  @Test
+  @Tag("full")
+  void aScanDoesNotWinByMatchesThatAreAllAtItsStart() {
+    fill(220_000);
+    assertThat(run(before(210_000), 210_000).plan).isEqualTo("COLLSCAN");
+    assertThat(run(before(101_000), 101_000).documents).isEqualTo(101_000);
+  }
+}
