@@ -218,7 +218,7 @@ final class PlanTrial {
     List<Candidate> rivals =
         candidates.stream()
             .filter(each -> each != running && !(isReadOn && each.endsEarly()))
-            .filter(each -> !(endsBeforeScan && each.isScan()))
+            .filter(each -> !(endsBeforeScan && each.isScan() && !each.endsEarly()))
             .toList();
     if (rivals.isEmpty()) {
       return undecided;

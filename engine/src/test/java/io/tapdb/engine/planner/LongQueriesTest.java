@@ -27,7 +27,13 @@ class LongQueriesTest {
   }
 
   private static Doc document(int i) {
-    return new DocWriter().put("_id", i).put("at", i).put("x", i % 10).put("y", i % 7 / 6).build();
+    return new DocWriter()
+        .put("_id", i)
+        .put("at", i)
+        .put("copy", i)
+        .put("x", i % 10)
+        .put("y", i % 7 / 6)
+        .build();
   }
 
   private ExaminedWork run(String filter, int results) {
@@ -71,6 +77,18 @@ class LongQueriesTest {
     fill(40_000);
     assertThat(run("{at: {$ne: -1}, x: -1}", 0).keys).isZero();
     assertThat(run("{at: {$not: {$gte: 17000}}, x: -1}", 0).documents).isEqualTo(17_000);
+  }
+
+  @Test
+  @Tag("full")
+  void aScanThatALimitEndsTakesOverFromALongPlan() {
+    fill(60_000);
+    engine.dropIndex("*");
+    engine.createIndex("{key: {at: -1}}");
+    FindRequest first = TestEngine.query("{at: {$ne: -1}, copy: 17000}");
+    ExaminedWork work = new ExaminedWork();
+    assertThat(work.find(engine, first.withWindow(0, 1))).hasSize(1);
+    assertThat(work.keys + work.documents).isEqualTo(17_001);
   }
 
   @Test
