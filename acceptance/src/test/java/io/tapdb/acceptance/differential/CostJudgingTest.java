@@ -169,6 +169,25 @@ class CostJudgingTest {
       delimiter = '|',
       textBlock =
           """
+          {$unwind: '$b'}, {$limit: 9} | 700  | true
+          {$unwind: '$b'}, {$limit: 9} | 1200 | false
+          {$limit: 9}, {$unwind: '$b'} | 700  | false
+          """)
+  void aSortForALimitOfUnwoundRowsHasToStayWithinTheBound(String stages, long read, boolean may) {
+    CostTolerance.Excess excess =
+        new CostTolerance.Excess(
+            new Query(BsonDocument.parse("{aggregate: 'c', pipeline: [" + stages + "]}")),
+            new Cost(500, 500, false, "IXSCAN { a: 1 }"),
+            new Cost(read, read, true, "IXSCAN {\"b\": 1}"),
+            new Further(0, true));
+    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(may);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           {$minKey: 1} | sparse | 5 | true
           {$minKey: 1} | sparse | 0 | false
           {$minKey: 1} | unique | 5 | false

@@ -56,6 +56,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance(
               "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
           new CostTolerance("An index that serves only the sort", CostTolerance::sortsFromTable),
+          new CostTolerance("A `$limit` behind `$unwind`", CostTolerance::sortsBeforeUnwinding),
           new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin),
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
@@ -195,7 +196,20 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     return joins(excess.query)
         && tapdb.keys() <= excess.mongod.keys()
         && tapdb.documents() > tapdb.keys()
-        && new Cost(tapdb.keys(), tapdb.documents(), false, "").excessOver(excess.mongod).isEmpty();
+        && isOnlySort(excess);
+  }
+
+  /** TapDB has sorted for a limit that MongoDB reached with fewer documents than rows. */
+  private static boolean sortsBeforeUnwinding(Excess excess) {
+    return isOnlySort(excess)
+        && excess.query.stages().stream()
+            .dropWhile(stage -> !stage.containsKey("$unwind"))
+            .anyMatch(stage -> stage.containsKey("$limit"));
+  }
+
+  private static boolean isOnlySort(Excess excess) {
+    Cost tapdb = excess.tapdb;
+    return new Cost(tapdb.keys(), tapdb.documents(), false, "").excessOver(excess.mongod).isEmpty();
   }
 
   private static boolean joinsByIncompleteIndex(Excess excess) {
