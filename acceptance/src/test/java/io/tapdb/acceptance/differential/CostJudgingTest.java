@@ -4,6 +4,7 @@ package io.tapdb.acceptance.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,12 @@ class CostJudgingTest {
     assertThat(results.agree(reply(one), reply(other))).isEqualTo(agree);
   }
 
+  private static Optional<String> excuseFor(
+      String request, Cost mongod, Cost tapdb, Further probe) {
+    Query query = new Query(BsonDocument.parse(request));
+    return CostTolerance.covering(new CostTolerance.Excess(query, mongod, tapdb, probe));
+  }
+
   private static BsonDocument reply(String rows) {
     return BsonDocument.parse("{results: [" + rows + "]}");
   }
@@ -113,13 +120,13 @@ class CostJudgingTest {
           {findAndModify: 'c', sort: {a: 1}}            | 0   | false | none
           """)
   void toleranceIsNarrow(String request, long nulls, boolean isCostlyWithoutLimit, String word) {
-    CostTolerance.Excess excess =
-        new CostTolerance.Excess(
-            new Query(BsonDocument.parse(request)),
+    Optional<String> excuse =
+        excuseFor(
+            request,
             new Cost(1000, 0, false, "IXSCAN { a: 1 }"),
             new Cost(1000, 900, false, "IXSCAN {\"a\": 1}"),
             new Further(nulls, isCostlyWithoutLimit));
-    assertThat(CostTolerance.covering(excess).orElse("none")).contains(word);
+    assertThat(excuse.orElse("none")).contains(word);
   }
 
   @ParameterizedTest
@@ -137,13 +144,13 @@ class CostJudgingTest {
           """)
   void onlyAGoodPlanThatStopsEarlyInAnotherOrderIsUnlucky(
       String options, String ofMongod, String index, long keys, boolean isUnlucky) {
-    CostTolerance.Excess excess =
-        new CostTolerance.Excess(
-            new Query(BsonDocument.parse("{find: 'c', " + options + "}")),
+    Optional<String> excuse =
+        excuseFor(
+            "{find: 'c', " + options + "}",
             new Cost(10, 10, false, ofMongod),
             new Cost(keys, keys, false, "IXSCAN {\"" + index + "\": 1}"),
             new Further(0, false));
-    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(isUnlucky);
+    assertThat(excuse.isPresent()).isEqualTo(isUnlucky);
   }
 
   @ParameterizedTest
@@ -154,14 +161,14 @@ class CostJudgingTest {
     "$unset, 900, 1900, false"
   })
   void aJoinMaySortWhatItFindsInATable(String stage, long keys, long documents, boolean may) {
-    CostTolerance.Excess excess =
-        new CostTolerance.Excess(
-            new Query(BsonDocument.parse("{aggregate: 'c', pipeline: [{" + stage + ": {}}]}")),
+    Optional<String> excuse =
+        excuseFor(
+            "{aggregate: 'c', pipeline: [{" + stage + ": {}}]}",
             new Cost(1000, 1000, false, "IXSCAN { a: 1 }"),
             new Cost(keys, documents, true, "IXSCAN {\"a\": 1}"),
             new Further(0, true));
 
-    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(may);
+    assertThat(excuse.isPresent()).isEqualTo(may);
   }
 
   @ParameterizedTest
@@ -174,13 +181,13 @@ class CostJudgingTest {
           {$limit: 9}, {$unwind: '$b'} | 700  | false
           """)
   void aSortForALimitOfUnwoundRowsHasToStayWithinTheBound(String stages, long read, boolean may) {
-    CostTolerance.Excess excess =
-        new CostTolerance.Excess(
-            new Query(BsonDocument.parse("{aggregate: 'c', pipeline: [" + stages + "]}")),
+    Optional<String> excuse =
+        excuseFor(
+            "{aggregate: 'c', pipeline: [" + stages + "]}",
             new Cost(500, 500, false, "IXSCAN { a: 1 }"),
             new Cost(read, read, true, "IXSCAN {\"b\": 1}"),
             new Further(0, true));
-    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(may);
+    assertThat(excuse.isPresent()).isEqualTo(may);
   }
 
   @ParameterizedTest
@@ -196,13 +203,13 @@ class CostJudgingTest {
   void aSparseIndexIsExcusedOnlyIfItLacksMatches(
       String bound, String option, long lacking, boolean isExcused) {
     BsonDocument index = BsonDocument.parse("{key: {a: 1}, " + option + ": true}");
-    CostTolerance.Excess excess =
-        new CostTolerance.Excess(
-            new Query(BsonDocument.parse("{count: 'c', query: {a: {$gt: " + bound + "}}}")),
+    Optional<String> excuse =
+        excuseFor(
+            "{count: 'c', query: {a: {$gt: " + bound + "}}}",
             new Cost(10, 10, false, "IXSCAN { a: 1 }"),
             new Cost(0, 900, false, "COLLSCAN"),
             new Further(lacking, true, List.of(index)));
-    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(isExcused);
+    assertThat(excuse.isPresent()).isEqualTo(isExcused);
   }
 
   @Test
