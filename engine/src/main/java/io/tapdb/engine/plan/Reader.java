@@ -39,7 +39,7 @@ public class Reader implements AutoCloseable {
   private ReadView view;
   private CollectionEntry present;
   private int number;
-  private boolean keepsSnapshot;
+  private long keptUntil;
   private long rows;
   private long alarmAt;
   private Runnable alarm;
@@ -159,9 +159,12 @@ public class Reader implements AutoCloseable {
     return present.version() == collection.version();
   }
 
-  /** Sets whether the snapshot outlasts a flush; only for a bounded piece of work. */
-  public void keepSnapshot(boolean keeps) {
-    keepsSnapshot = keeps;
+  /**
+   * Lets the snapshot outlast a flush until so many rows have been {@linkplain #examined examined}
+   * in all; only for a bounded piece of work.
+   */
+  public void keepSnapshotUntil(long examined) {
+    keptUntil = examined;
   }
 
   /** Must be called for each row that is examined. */
@@ -172,7 +175,7 @@ public class Reader implements AutoCloseable {
     if (rows % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
       if (!pinned
-          && !keepsSnapshot
+          && rows >= keptUntil
           && view != null
           && view.snapshot().isOutdated()
           && !view.snapshot().isMemoryOnly()) {

@@ -59,6 +59,11 @@ public record Candidate(
             access.reaches());
   }
 
+  /** The same plan for all of its rows. */
+  Candidate withoutWindow() {
+    return new Candidate(name, rows, sort, fetchesLate, Window.ALL, reaches);
+  }
+
   /** All steps. */
   public PlanNode root() {
     return window.over(inOrder(rows), fetchesLate);

@@ -7,15 +7,21 @@ import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
 import io.tapdb.engine.plan.Stage;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The best of several ways through one branch of an {@code $or}. They are tried when the step is
- * first needed, since a rival of the whole {@code $or} may run instead.
+ * first needed, since a rival of the whole {@code $or} may run instead. If all are long, they are
+ * tried again whenever the whole plan gets a larger budget.
  */
 final class CheapestWay implements PlanNode {
   private final List<Candidate> ways;
   private final Reader reader;
-  private PlanNode chosen;
+  private Outcome best;
+  private long largestBudget = PlanTrial.LAST_BUDGET;
+
+  /** The way with which the query runs; null until it does. */
+  private PlanNode opened;
 
   /**
    * Creates the step.
@@ -27,11 +33,48 @@ final class CheapestWay implements PlanNode {
     this.reader = reader;
   }
 
-  private PlanNode chosen() {
-    if (chosen == null) {
-      chosen = new PlanTrial(ways).cheapest(reader).rows();
+  /** Those in a plan, in the order in which they run. */
+  static Stream<CheapestWay> allIn(PlanNode step) {
+    return step instanceof CheapestWay branch
+        ? Stream.concat(Stream.of(branch), allIn(branch.chosen()))
+        : step.inputs().stream().flatMap(CheapestWay::allIn);
+  }
+
+  /** Whether a plan that is running would take another way if it began again. */
+  static boolean anyReplacedIn(PlanNode plan) {
+    return allIn(plan).anyMatch(each -> each.opened != null && each.opened != each.chosen());
+  }
+
+  /** Whether a way has finished in a trial. Until then, the choice is a guess. */
+  boolean isDecided() {
+    return best().progress() == Outcome.Progress.FINISHED;
+  }
+
+  /** Replaces a guess if some way has no more than so many keys in all. */
+  void decideWithin(long budget) {
+    if (isDecided() || budget <= largestBudget) {
+      return;
     }
-    return chosen;
+    largestBudget = budget;
+    List<Candidate> counted = ways.stream().map(Candidate::withoutWindow).toList();
+    Candidate taken = counted.get(alternatives().indexOf(chosen()));
+    Outcome later = new PlanTrial(counted).cheapestWithin(reader, budget, taken);
+    best = later.isDecided() ? later : best;
+  }
+
+  private PlanNode chosen() {
+    return best().candidate().rows();
+  }
+
+  private Outcome best() {
+    if (best == null) {
+      PlanTrial trial = new PlanTrial(ways);
+      Outcome tried = trial.cheapest(reader);
+      // plans that are only counted have shown no results
+      best =
+          tried.isDecided() || tried.candidate().endsEarly() ? tried : trial.mostFruitful(reader);
+    }
+    return best;
   }
 
   @Override
@@ -66,6 +109,8 @@ final class CheapestWay implements PlanNode {
 
   @Override
   public Stage open(Reader running) {
+    // a trial has a reader of its own
+    opened = running == reader ? chosen() : opened;
     return chosen().open(running);
   }
 

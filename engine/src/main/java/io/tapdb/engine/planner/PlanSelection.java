@@ -28,7 +28,7 @@ public final class PlanSelection {
   private final boolean judgesWhole;
   private final boolean filtered;
 
-  /** The entry with which the running plan began; null if there is none yet. */
+  /** The entry with which the query began; null if there is none yet. */
   private PlanCache.Entry known;
 
   /**
@@ -83,7 +83,7 @@ public final class PlanSelection {
   public QueryPlan toRun(Reader reader, boolean repeated) {
     Candidate cached = known == null ? null : candidates.get(known.rivals().indexOf(known.name()));
     if (cached == null || isDoubtfulScan(cached, reader)) {
-      PlanTrial.Outcome best = remembered(reader);
+      Outcome best = remembered(reader);
       Candidate winner = best.candidate();
       if (!best.isFinal()) {
         return watched(winner, Math.max(NEGLIGIBLE, best.examined() - best.results()), false);
@@ -118,20 +118,20 @@ public final class PlanSelection {
     return QueryPlan.of(remembered(reader).candidate());
   }
 
-  private PlanTrial.Outcome remembered(Reader reader) {
-    PlanTrial.Outcome best = trial.begin(reader, null).getFirst();
+  private Outcome remembered(Reader reader) {
+    Outcome best = trial.begin(reader, null).getFirst();
     known = remember(best.candidate(), best.examined(), 0);
     return best;
   }
 
   /** The winner of a new trial, with its rivals and what each did; it is not cached. */
   public QueryPlan toExplain(Reader reader) {
-    List<PlanTrial.Outcome> outcomes = new PlanTrial(candidates, true, judgesWhole).foresee(reader);
+    List<Outcome> outcomes = new PlanTrial(candidates, true, judgesWhole).foresee(reader);
     Candidate winner = outcomes.getFirst().candidate();
     return new QueryPlan(
         winner.root(),
         outcomes.stream().skip(1).map(each -> each.candidate().root()).toList(),
-        outcomes.stream().map(PlanTrial.Outcome::stage).toList(),
+        outcomes.stream().map(Outcome::stage).toList(),
         known != null && known.name().equals(winner.name()));
   }
 
@@ -144,16 +144,14 @@ public final class PlanSelection {
   }
 
   /**
-   * Notes the result of a trial of a running query. One unusual query does not make the plan's
-   * usual work much larger.
-   *
-   * @param stays whether the winner is the plan that was running
+   * Notes the result of a trial of a running query. The plan with which it began wins at most once
+   * by it, and one unusual query does not make that plan's usual work much larger.
    */
-  void retried(Candidate winner, long works, boolean stays) {
-    if (stays) {
+  void retried(Candidate winner, long works) {
+    if (winner.name().equals(known.name())) {
       remember(winner, Math.min(works, 2 * known.works() + NEGLIGIBLE), known.wins() + 1);
     } else {
-      known = remember(winner, works, 0);
+      remember(winner, works, 0);
     }
   }
 

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
+import static io.tapdb.engine.planner.Attempt.DOCUMENT;
+
+import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
-import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.Attempt.Budget;
+import io.tapdb.engine.planner.Outcome.Progress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -19,8 +24,10 @@ final class PlanTrial {
   /** Each budget is so many times the one before. */
   static final int GROWTH = 4;
 
+  /** A plan that needs more keys is long: it is chosen by a guess, and challenged as it runs. */
+  static final long LAST_BUDGET = 16_000;
+
   private static final long FIRST_BUDGET = 250;
-  private static final long LAST_BUDGET = 16_000;
 
   /** The first for a choice that no cache keeps, such as that in a branch of an {@code $or}. */
   private static final long FIRST_UNCACHED_BUDGET = 16;
@@ -29,53 +36,6 @@ final class PlanTrial {
 
   /** What a sort, a scan of the collection or a change of plans adds to the cost. */
   private static final double HANDICAP = 1.25;
-
-  /** The cost of a document, in keys. */
-  private static final double DOCUMENT = 1.5;
-
-  /** How far a plan got, from worst to best. */
-  enum Progress {
-    NONE,
-    BATCH,
-    FINISHED
-  }
-
-  /**
-   * The trial of one plan.
-   *
-   * @param results the rows that it found; 0 if it only counted
-   * @param examined the keys that it read
-   * @param cost the lower, the better
-   * @param stage what is left of it: closed, with its statistics; null if nothing was tried
-   */
-  record Outcome(
-      Candidate candidate,
-      Progress progress,
-      long results,
-      long examined,
-      double cost,
-      Stage stage) {
-    /** The cost of what it has examined. */
-    double spent() {
-      return stage.keysExamined() + DOCUMENT * stage.docsExamined();
-    }
-
-    boolean isDecided() {
-      return progress != Progress.NONE;
-    }
-
-    /** Whether the query cannot take more than this trial has. */
-    boolean isFinal() {
-      return progress == Progress.FINISHED && !candidate.hopesToEndEarly();
-    }
-
-    /** Earlier candidates are likely to be better, so a later one has to be ahead. */
-    boolean beats(Outcome earlier) {
-      int order = progress.compareTo(earlier.progress);
-      boolean blind = !isDecided() && results + earlier.results == 0;
-      return order == 0 ? !blind && cost < earlier.cost : order > 0;
-    }
-  }
 
   private final List<Candidate> candidates;
   private final boolean anyOrdered;
@@ -136,9 +96,11 @@ final class PlanTrial {
     return candidates.stream().filter(Candidate::ordered).findFirst().orElse(null);
   }
 
-  /** Whether a plan's only rival has to read the whole collection. */
+  /** Whether all that can replace a plan, or a part of it, has to read the whole collection. */
   boolean hasOnlyScanAsRival(Candidate running) {
-    return candidates.size() == 2 && hasScanAsRival(running);
+    return candidates.size() == 2
+        && hasScanAsRival(running)
+        && CheapestWay.allIn(running.rows()).allMatch(CheapestWay::isDecided);
   }
 
   /** Whether one of a plan's rivals has to read the whole collection. */
@@ -177,7 +139,7 @@ final class PlanTrial {
   boolean hasShortRival(Reader reader, Candidate scan) {
     List<Candidate> rivals = candidates.stream().filter(each -> each != scan).toList();
     return new PlanTrial(rivals)
-        .attemptAll(reader, reader.records() / 2, Progress.FINISHED, null).stream()
+        .attemptAll(reader, Budget.ofKeys(reader.records() / 2), Progress.FINISHED, null).stream()
             .anyMatch(Outcome::isDecided);
   }
 
@@ -213,47 +175,76 @@ final class PlanTrial {
           .round(reader, GROWTH * spent, Progress.FINISHED, running)
           .getFirst();
     }
+    long worth = spent + (long) (DOCUMENT * documents);
+    compareBranches(running, worth);
+    boolean isOwnRival = CheapestWay.anyReplacedIn(running.rows());
     // a long query is not run twice: only a rival that needs less than was spent is worth a change
     boolean endsBeforeScan = !isReadOn && !running.mayRepeatDocuments() && spent < reader.records();
     List<Candidate> rivals =
         candidates.stream()
-            .filter(each -> each != running && !(isReadOn && each.endsEarly()))
+            .filter(each -> (each != running || isOwnRival) && !(isReadOn && each.endsEarly()))
             .filter(each -> !(endsBeforeScan && each.isScan() && !each.endsEarly()))
             .toList();
     if (rivals.isEmpty()) {
       return undecided;
     }
-    long worth = spent + (long) (DOCUMENT * documents);
-    Outcome best = new PlanTrial(rivals).round(reader, worth, Progress.FINISHED, null).getFirst();
-    // while little is spent, the rival's keys tell enough; a scan examines nothing else
-    boolean byKeys = spent < LAST_BUDGET || best.candidate().isScan();
-    return best.spent() <= worth || (byKeys && best.examined() <= spent) ? best : undecided;
+    PlanTrial others = new PlanTrial(rivals);
+    if (spent < LAST_BUDGET) {
+      // while little is spent, the rival's keys tell enough
+      Outcome best = others.round(reader, worth, Progress.FINISHED, null).getFirst();
+      return best.spent() <= worth || best.examined() <= spent ? best : undecided;
+    }
+    Budget budget = new Budget(worth, DOCUMENT * (spent + documents));
+    Outcome best = others.attemptAll(reader, budget, Progress.FINISHED, null).getFirst();
+    long examined = best.stage().keysExamined() + best.stage().docsExamined();
+    return best.spent() <= worth || examined <= spent + documents ? best : undecided;
   }
 
-  /** How much more a plan may examine beyond a later limit before it is challenged again. */
+  /**
+   * How much more a plan may examine before it is challenged again, if it is long or beyond a later
+   * limit. That challenge does not look ahead, so the next has to come before the work has doubled.
+   */
   static long untilNextChallenge(long spent) {
-    return spent < LAST_BUDGET ? spent / 2 + 1 : spent;
+    return spent < LAST_BUDGET ? spent / 2 + 1 : spent - spent / 4;
   }
 
   /** The outcomes with the plan first that would end the query, if it ran and were watched. */
   List<Outcome> foresee(Reader reader) {
     List<Outcome> first = begin(reader, null);
     Outcome best = first.getFirst();
+    if (!best.isDecided()) {
+      // without a first batch, MongoDB's trial goes on for about a third of the collection too
+      long last = Math.max(GROWTH * LAST_BUDGET, reader.records() / 3);
+      Outcome later = new PlanTrial(candidates).goOn(reader, first, LAST_BUDGET, last).getFirst();
+      List<Outcome> shown = new ArrayList<>(first);
+      shown.sort(Comparator.comparing(each -> each.candidate() != later.candidate()));
+      return shown;
+    }
+    if (best.progress() == Progress.FINISHED) {
+      return first;
+    }
     long needed = neededOf(best.candidate(), best.results(), best.stage().docsExamined());
     boolean wastes = best.examined() > needed + 1;
-    long budget = GROWTH * Math.max(FIRST_BUDGET, tooLittle);
     long last = wastes ? GROWTH * LAST_BUDGET : LAST_BUDGET;
-    for (; best.progress() != Progress.FINISHED && budget <= last; budget *= GROWTH) {
-      List<Outcome> later = round(reader, budget, Progress.FINISHED, best.candidate());
+    List<Outcome> later = goOn(reader, first, Math.max(FIRST_BUDGET, tooLittle), last);
+    return later.getFirst().candidate() == best.candidate() ? first : later;
+  }
+
+  /** Further rounds beyond a budget; the first outcomes stand unless a plan finishes in them. */
+  private List<Outcome> goOn(Reader reader, List<Outcome> first, long tried, long last) {
+    long budget = tried;
+    while (budget < last) {
+      budget = Math.min(GROWTH * budget, last);
+      List<Outcome> later = round(reader, budget, Progress.FINISHED, first.getFirst().candidate());
       if (later.getFirst().isDecided()) {
-        return later.getFirst().candidate() == best.candidate() ? first : later;
+        return later;
       }
     }
     return first;
   }
 
-  /** The plan that finishes with the least work; the first if all need much. */
-  Candidate cheapest(Reader reader) {
+  /** The outcome of the plan that finishes with the least work; undecided if all need much. */
+  Outcome cheapest(Reader reader) {
     Outcome best = null;
     for (long budget = FIRST_UNCACHED_BUDGET; budget <= 2 * LAST_BUDGET; budget *= GROWTH) {
       best = round(reader, budget, Progress.FINISHED, null).getFirst();
@@ -261,33 +252,43 @@ final class PlanTrial {
         break;
       }
     }
-    return best.candidate();
+    return best;
+  }
+
+  /** The same with one larger budget, after one plan has been taken for want of a decision. */
+  Outcome cheapestWithin(Reader reader, long budget, Candidate taken) {
+    return round(reader, budget, Progress.FINISHED, taken).getFirst();
+  }
+
+  /** The outcome of the plan whose first results cost least. */
+  Outcome mostFruitful(Reader reader) {
+    return round(reader, LAST_BUDGET / GROWTH, Progress.BATCH, null).getFirst();
   }
 
   /** A plan that reads no documents may need more keys than the budget, and yet be the cheapest. */
   private List<Outcome> round(Reader reader, long budget, Progress goal, Candidate running) {
-    List<Outcome> outcomes = attemptAll(reader, budget, goal, running);
+    List<Outcome> outcomes = attemptAll(reader, Budget.ofKeys(budget), goal, running);
     Outcome best = outcomes.getFirst();
     boolean close =
         best.progress() == Progress.FINISHED
             && best.cost() > budget
             && outcomes.stream().anyMatch(each -> !each.isDecided() && each.spent() < best.cost());
-    return close ? attemptAll(reader, (long) best.cost(), goal, running) : outcomes;
+    return close ? attemptAll(reader, Budget.ofKeys((long) best.cost()), goal, running) : outcomes;
   }
 
-  private List<Outcome> attemptAll(Reader reader, long budget, Progress goal, Candidate running) {
+  private List<Outcome> attemptAll(Reader reader, Budget budget, Progress goal, Candidate running) {
     List<Candidate> inTurn = new ArrayList<>(candidates);
     if (running != null) {
       inTurn.removeIf(each -> each == running);
       inTurn.addFirst(running);
     }
     List<Outcome> outcomes = new ArrayList<>();
-    long allowed = budget;
+    Budget allowed = budget;
     for (Candidate candidate : inTurn) {
       Outcome outcome =
           attempt(candidate, reader.lend(), allowed, goal, running != null && candidate != running);
       if (outcome.progress() == Progress.FINISHED) {
-        allowed = Math.min(allowed, Math.max(outcome.examined(), (long) outcome.cost()) + 1);
+        allowed = allowed.atMost(Math.max(outcome.examined(), (long) outcome.cost()) + 1);
       }
       boolean best = outcomes.isEmpty() || outcome.beats(outcomes.getFirst());
       outcomes.add(best ? 0 : outcomes.size(), outcome);
@@ -295,27 +296,35 @@ final class PlanTrial {
     return outcomes;
   }
 
-  private Outcome attempt(
-      Candidate candidate, Reader reader, long budget, Progress goal, boolean isChange) {
-    boolean counts = goal == Progress.FINISHED && !candidate.endsEarly() && !readsDocuments;
-    long allowed =
-        counts ? budget : Math.min(budget, Math.max(GROWTH * LAST_BUDGET, budget / GROWTH));
-    boolean hopeless = counts && candidate.isScan() && reader.records() > budget;
-    reader.after(
-        hopeless ? 0 : allowed,
-        () -> {
-          throw new OutOfWork();
-        });
-    Stage stage = (counts ? candidate.rows().counting() : candidate.rows()).open(reader);
-    Attempt attempt = new Attempt();
-    try (stage) {
-      attempt.run(stage, candidate, goal);
-    } catch (OutOfWork stopped) {
-      // it has made no progress
+  /** In a union, the branches after one that needs more than the budget do not matter yet. */
+  private static void compareBranches(Candidate candidate, long budget) {
+    if (budget <= LAST_BUDGET) {
+      return;
     }
-    reader.operation().tried(stage.keysExamined() + stage.docsExamined());
-    Progress progress = attempt.progress;
+    for (CheapestWay branch : CheapestWay.allIn(candidate.rows()).toList()) {
+      branch.decideWithin(budget);
+      if (!branch.isDecided() && candidate.hasUnion()) {
+        return;
+      }
+    }
+  }
+
+  private Outcome attempt(
+      Candidate candidate, Reader reader, Budget budget, Progress goal, boolean isChange) {
+    compareBranches(candidate, budget.keys());
+    boolean counts = goal == Progress.FINISHED && !candidate.endsEarly() && !readsDocuments;
+    boolean hopeless = counts && candidate.isScan() && reader.records() > budget.keys();
+    long all = candidate.endsEarly() ? candidate.window().likely().wanted() : Long.MAX_VALUE;
+    long enough = goal == Progress.BATCH ? Math.min(all, firstBatch(candidate)) : all;
+    PlanNode plan = counts ? candidate.rows().counting() : candidate.rows();
+    Attempt attempt = Attempt.of(plan, reader, hopeless ? budget.atMost(0) : budget, enough);
+    Stage stage = attempt.stage();
+    // a plan that counts has documents in its statistics that it has not read
+    long work = stage.keysExamined() + stage.docsExamined();
+    reader.operation().tried(counts ? Math.min(work, reader.examined()) : work);
     long rows = stage.stats().advanced;
+    Progress reached = rows < enough || enough == all ? Progress.FINISHED : Progress.BATCH;
+    Progress progress = attempt.isStopped() ? Progress.NONE : reached;
     long results = counts ? 0 : rows;
     // for a sort with a limit, the first rows do not tell how few documents are read in the end
     boolean fetches =
@@ -325,7 +334,7 @@ final class PlanTrial {
                 || candidate.window().likely().limit() == 0);
     long late =
         fetches
-            ? Math.min(attempt.withoutDocument, candidate.window().likely().returnedOf(rows))
+            ? Math.min(attempt.withoutDocument(), candidate.window().likely().returnedOf(rows))
             : 0;
     // a covered plan reads the documents of nulls, which lie together at one end of its index
     long read = progress != Progress.FINISHED && candidate.isCovered() ? 0 : stage.docsExamined();
@@ -336,23 +345,5 @@ final class PlanTrial {
     cost *= isChange || candidate.isScan() || (anyOrdered && !candidate.ordered()) ? HANDICAP : 1;
     cost /= progress == Progress.NONE ? results + 1 : 1;
     return new Outcome(candidate, progress, results, reader.examined(), cost, stage);
-  }
-
-  /** How far one plan gets. */
-  private final class Attempt {
-    private Progress progress = Progress.NONE;
-    private long withoutDocument;
-
-    void run(Stage stage, Candidate candidate, Progress goal) {
-      Row row = new Row();
-      long all = candidate.endsEarly() ? candidate.window().likely().wanted() : Long.MAX_VALUE;
-      long enough = goal == Progress.BATCH ? Math.min(all, firstBatch(candidate)) : all;
-      long results = 0;
-      while (results < enough && stage.next(row)) {
-        results++;
-        withoutDocument += row.document == null ? 1 : 0;
-      }
-      progress = results < enough || enough == all ? Progress.FINISHED : Progress.BATCH;
-    }
   }
 }

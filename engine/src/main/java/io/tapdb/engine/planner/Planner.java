@@ -161,7 +161,7 @@ public final class Planner {
     List<Access> ways = new ArrayList<>(jumping);
     ways.addAll(rivals);
     List<Candidate> tried = ways.stream().map(this::candidate).toList();
-    return ways.get(tried.indexOf(new PlanTrial(tried).cheapest(scope().reader())));
+    return ways.get(tried.indexOf(new PlanTrial(tried).cheapest(scope().reader()).candidate()));
   }
 
   private List<Access> rivals(

@@ -21,6 +21,9 @@ final class WatchedPlan implements PlanNode {
   /** After so many rows, to remember them costs more than a late change of plans is worth. */
   static final int MAX_RETURNED = 100_000;
 
+  /** For so many keys a sorted query keeps its snapshot, since a new one would end the watch. */
+  private static final int MAX_IN_ONE_SNAPSHOT = 1_000_000;
+
   /** The waste of a plan that has finished this query in a trial: it is never doubted. */
   static final long FINAL = Long.MAX_VALUE;
 
@@ -73,6 +76,9 @@ final class WatchedPlan implements PlanNode {
     private boolean watching = tolerated != FINAL;
     private int snapshot;
 
+    /** Whether the current plan has taken over without a decision: it is cached if it gets done. */
+    private boolean isGuess;
+
     /** What the reader had examined when the current plan began. */
     private long examinedBefore;
 
@@ -109,7 +115,9 @@ final class WatchedPlan implements PlanNode {
       // without any waste, keys and documents can still be twice the work of a scan
       boolean isWide = untried && trial.hasScanAsRival(current) && spent >= enoughForScan;
       if (waste <= tolerated && !isWide) {
-        reader.after(Math.max(tolerated - waste, tolerated / 2), this::look);
+        // a plan that has stopped wasting is looked at seldom, one that is nearly due again soon
+        long atLeast = Math.min(tolerated / 2, spent / 16);
+        reader.after(Math.max(tolerated - waste, atLeast), this::look);
         return;
       }
       long hopeless = trial.hasOnlyScanAsRival(current) ? enoughForScan : 0;
@@ -117,26 +125,59 @@ final class WatchedPlan implements PlanNode {
         reader.after(hopeless - spent, this::look);
         return;
       }
-      PlanTrial.Outcome best =
-          untried && found < trial.firstBatch(current)
+      retry(spent, waste, untried && found < trial.firstBatch(current));
+    }
+
+    /**
+     * Tries the plans, and changes to a better one.
+     *
+     * @param begins whether the trial is that of a query without a cached plan
+     */
+    private void retry(long spent, long waste, boolean begins) {
+      Outcome best =
+          begins
               ? trial.begin(reader, current).getFirst()
               : trial.challenge(reader, current, spent, input().docsExamined(), stats.advanced);
-      boolean fits = best.isDecided() && (stats.advanced == 0 || best.candidate().hasRecordIds());
+      // a guess may never get past the returned rows, for which the snapshot would be kept
+      boolean mayGuess = begins && !(sorted && stats.advanced > 0);
+      boolean wins = best.isDecided() || (mayGuess && best.candidate().endsEarly());
+      boolean fits = wins && (stats.advanced == 0 || best.candidate().hasRecordIds());
       Candidate winner = fits ? best.candidate() : current;
-      selection.retried(winner, best.examined(), winner == current);
+      boolean stays = winner == current && !(fits && CheapestWay.anyReplacedIn(current.rows()));
+      isGuess = !best.isDecided() && (isGuess || winner != current);
+      if (!isGuess) {
+        selection.retried(winner, best.examined());
+      }
       untried = false;
       watching = !best.isFinal();
-      tolerated = Math.max(tolerated, PlanTrial.GROWTH * waste);
-      long wasted = winner == current ? waste : 0;
-      if (winner.hopesToEndEarly()) {
-        long further = untilNextLook(winner, winner == current ? spent : best.examined());
-        tolerated = Math.min(tolerated, wasted + further);
+      if (begins && !best.isDecided()) {
+        // no shorter trial can decide more
+        tolerated = Math.max(tolerated, best.examined());
       }
-      reader.after(tolerated - wasted, this::look);
-      if (winner != current) {
+      lookAgain(winner, spent, waste, stays ? null : best);
+      if (!stays) {
         current = winner;
         throw new OutOfWork();
       }
+    }
+
+    /**
+     * Sets the time of the next look.
+     *
+     * @param change the trial of a winner that begins anew; null if it runs on
+     */
+    private void lookAgain(Candidate winner, long spent, long waste, Outcome change) {
+      boolean isLong = spent >= PlanTrial.LAST_BUDGET;
+      tolerated = Math.max(tolerated, isLong ? waste + waste / 2 : PlanTrial.GROWTH * waste);
+      long wasted = change == null ? waste : 0;
+      long atLeast = 0;
+      if (winner.hopesToEndEarly()) {
+        long further = untilNextLook(winner, change == null ? spent : change.examined());
+        tolerated = Math.min(tolerated, wasted + further);
+      } else if (isLong && change == null) {
+        atLeast = PlanTrial.untilNextChallenge(spent);
+      }
+      reader.after(Math.max(tolerated - wasted, atLeast), this::look);
     }
 
     /**
@@ -154,10 +195,15 @@ final class WatchedPlan implements PlanNode {
       while (true) {
         try {
           boolean found = input().next(row);
-          reader.keepSnapshot(false);
           if (found && watching) {
             remember(row);
           }
+          if (isGuess && (!found || stats.advanced + 1 >= current.window().likely().wanted())) {
+            isGuess = false;
+            selection.retried(current, reader.examined() - examinedBefore);
+          }
+          boolean needsSnapshot = watching && sorted && found && snapshot == reader.number();
+          reader.keepSnapshotUntil(needsSnapshot ? MAX_IN_ONE_SNAPSHOT : 0);
           return found;
         } catch (OutOfWork stopped) {
           changePlan();
@@ -198,7 +244,7 @@ final class WatchedPlan implements PlanNode {
       input().close();
       examinedBefore = reader.examined();
       // until the new plan is past the returned rows, no row may appear that belongs before them
-      reader.keepSnapshot(sorted && stats.advanced > 0);
+      reader.keepSnapshotUntil(sorted && stats.advanced > 0 ? Long.MAX_VALUE : 0);
       PlanNode rows = current.rows();
       inOrder = current.inOrder(stats.advanced == 0 ? rows : new NotReturned(rows, returned));
       inputs().set(0, inOrder.open(reader));

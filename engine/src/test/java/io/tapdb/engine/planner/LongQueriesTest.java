@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.engine.ExaminedWork;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.FindRequest;
@@ -37,9 +38,17 @@ class LongQueriesTest {
   }
 
   private ExaminedWork run(String filter, int results) {
+    return run(TestEngine.query(filter), results);
+  }
+
+  private ExaminedWork run(FindRequest request, int results) {
     ExaminedWork work = new ExaminedWork();
-    assertThat(work.find(engine, TestEngine.query(filter))).hasSize(results);
+    assertThat(work.find(engine, request)).hasSize(results);
     return work;
+  }
+
+  private static FindRequest firstByAt(String filter, int limit) {
+    return TestEngine.query(filter).withSort(Json.parse("{at: 1}")).withWindow(0, limit);
   }
 
   private static String before(int at) {
@@ -54,6 +63,87 @@ class LongQueriesTest {
     }
     assertThat(run(before(1900), 1900).tried).isLessThanOrEqualTo(1000);
     assertThat(run(before(2), 2).documents).isLessThanOrEqualTo(2);
+  }
+
+  @Test
+  void documentsThatATrialOnlyCountsAreNoWork() {
+    fill(2000);
+    engine.createIndex("{key: {copy: 1}}");
+    assertThat(run("{at: {$lt: 200}, copy: {$lt: 300}}", 200).tried).isLessThan(500);
+  }
+
+  @Test
+  @Tag("full")
+  void anIndexForTheOrderIsReadUntilItHasCostAsMuchAsASort() {
+    fill(60_000);
+    engine.createIndex("{key: {y: 1}}");
+    FindRequest late = firstByAt("{y: 0, copy: {$gte: 20000}}", 1);
+    assertThat(run(late, 1).keys).isEqualTo(20_001);
+    assertThat(run(firstByAt("{y: 1, copy: {$gte: 59000}}", 1), 1).keys).isEqualTo(60_000 / 7);
+    assertThat(run(late, 1).keys).as("with a cached sort").isEqualTo(20_001);
+  }
+
+  @Test
+  @Tag("full")
+  void aLongPlanGivesWayBeforeItHasSpentTwiceAsMuchAsARival() {
+    fill(60_000);
+    engine.createIndex("{key: {x: 1}}");
+    assertThat(run(firstByAt("{x: {$lt: 4}, copy: {$lt: 20}}", 10), 8).keys).isEqualTo(24_000);
+    engine.createIndex("{key: {y: 1}}");
+    assertThat(run(firstByAt("{x: {$lt: 3}, copy: {$lt: 20}}", 10), 6).keys).isEqualTo(18_000);
+  }
+
+  @Test
+  @Tag("full")
+  void aLongSortThatKeepsWinningInTheEndIsLeftAlone() {
+    fill(60_000);
+    engine.createIndex("{key: {x: 1}}");
+    FindRequest request = firstByAt("{x: {$lt: 3}, copy: -1}", 10);
+    IntStream.range(0, 9).forEach(turn -> run(request, 0));
+    assertThat(run(request, 0).tried).isZero();
+  }
+
+  @Test
+  @Tag("full")
+  void theBranchesOfALosingPlanAreNotComparedAtLength() {
+    fill(60_000);
+    engine.createIndex("{key: {x: 1}}");
+    engine.createIndex("{key: {y: 1}}");
+    engine.createIndex("{key: {copy: 1}}");
+    String filter = "{copy: 7, $or: [{y: 0, x: {$lt: 9}}, {at: -1}]}";
+    assertThat(run(filter, 1).tried).isLessThan(70_000);
+  }
+
+  @Test
+  @Tag("full")
+  void aBranchGetsTheBetterOfTwoLongIndexes() {
+    fill(60_000);
+    engine.createIndex("{key: {x: 1}}");
+    engine.createIndex("{key: {y: 1}}");
+    String some = "{$or: [{y: 0, x: {$lt: 3}, copy: {$mod: [10, 0]}}, {at: -1}]}";
+    assertThat(run(some, 5143).keys).isEqualTo(18_000);
+    assertThat(run("{$or: [{y: 0, x: {$lt: 3}, copy: -1}, {at: -1}]}", 0).keys).isEqualTo(18_000);
+  }
+
+  @Test
+  @Tag("full")
+  void aBranchThatChangesItsIndexReturnsNoRowTwice() {
+    fill(60_000);
+    engine.createIndex("{key: {x: 1}}");
+    engine.createIndex("{key: {y: 1}}");
+    String late = "{y: 0, x: {$lt: 3}, copy: {$gte: 8000, $lt: 9000, $mod: [10, 2]}}";
+    ExaminedWork work = run("{$or: [{at: 5}, " + late + "]}", 87);
+    assertThat(work.keys).isLessThan(30_000);
+  }
+
+  @Test
+  @Tag("full")
+  void explainShowsThePlanThatEndsALongQuery() {
+    fill(220_000);
+    engine.createIndex("{key: {x: 1}}");
+    Doc explained = engine.explain(firstByAt("{x: {$lt: 3}, copy: {$lt: 20}}", 10));
+    assertThat(Numbers.toLong(explained.get("executionStats").doc().get("totalKeysExamined")))
+        .isEqualTo(66_000);
   }
 
   @Test

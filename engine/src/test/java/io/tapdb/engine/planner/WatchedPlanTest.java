@@ -381,6 +381,34 @@ class WatchedPlanTest {
   }
 
   @Test
+  void aFlushDoesNotEndTheWatchOverASortedQuery() {
+    Function<String, FindRequest> page =
+        end ->
+            TestEngine.query("{b: {$lt: " + end + "}}")
+                .withSort(Json.parse("{a: 1}"))
+                .withWindow(0, 400);
+    engine.find(page.apply("3000"));
+    engine.insert("{_id: -1}");
+    ExaminedWork work = new ExaminedWork();
+    Operation flushing =
+        new Operation() {
+          @Override
+          public void checkForInterrupt() {
+            engine.flushAll();
+          }
+
+          @Override
+          public void examined(long keys, long documents) {
+            work.examined(keys, documents);
+          }
+        };
+    try (QueryCursor cursor = open(page.apply("300"))) {
+      assertThat(batch(cursor, 1000, flushing)).hasSize(300);
+    }
+    assertThat(work.keys).isEqualTo(300);
+  }
+
+  @Test
   void noMeasurementComesTwiceFromAMergeThatTurnsToASort() {
     engine.drop();
     engine.create("{timeseries: {timeField: 't', metaField: 'm'}}");
