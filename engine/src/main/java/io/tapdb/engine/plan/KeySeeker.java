@@ -5,6 +5,7 @@ import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.KeyReader;
 import io.tapdb.document.bson.KeyWriter;
 import io.tapdb.engine.index.IndexField;
+import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.store.KeyRange;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,11 +40,20 @@ public final class KeySeeker {
 
   /** The bound at which the scan goes on after a key outside the bounds; null for one inside. */
   public byte[] boundAfter(byte[] key, byte[] types) {
+    return boundAfter(key, types, bounds.ranged());
+  }
+
+  /** Whether all fields of a key are within their bounds, also those that the ranges cover. */
+  public boolean allows(IndexKeys.Key key) {
+    return boundAfter(key.bytes(), key.types(), 0) == null;
+  }
+
+  private byte[] boundAfter(byte[] key, byte[] types, int firstField) {
     KeyReader values = new KeyReader(key, types);
     int start = 0;
     for (int field = 0; field < bounds.limited(); field++) {
       start = field == 0 ? 0 : values.skip(fields.get(field - 1).descending());
-      if (field < bounds.ranged() || bounds.fields().get(field) == null) {
+      if (field < firstField || bounds.fields().get(field) == null) {
         continue;
       }
       KeyRange next = nearest(field, key, start);

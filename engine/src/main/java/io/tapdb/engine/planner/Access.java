@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
-import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.plan.PlanNode;
-import java.util.function.Predicate;
 
 /**
  * One way to find the documents that match a filter.
@@ -12,11 +10,9 @@ import java.util.function.Predicate;
  * @param rows returns each matching document once, with its record id
  * @param ordered whether the rows need no sort: the query has none, or they come in its order
  * @param narrow false if it may well read more than a scan of the collection, as for a negation
- * @param reaches a guess whether a document lies within its bounds; false if that is not known
  */
-public record Access(
-    String name, PlanNode rows, boolean ordered, boolean narrow, Predicate<Doc> reaches) {
+public record Access(String name, PlanNode rows, boolean ordered, boolean narrow) {
   public Access(String name, PlanNode rows, boolean ordered) {
-    this(name, rows, ordered, true, document -> false);
+    this(name, rows, ordered, true);
   }
 }

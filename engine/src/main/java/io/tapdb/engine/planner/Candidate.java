@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
-import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.KeyOrder;
@@ -14,7 +13,6 @@ import io.tapdb.engine.plan.SortRows;
 import io.tapdb.engine.plan.Union;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -24,15 +22,9 @@ import java.util.function.UnaryOperator;
  * @param rows the part that finds the matching documents, which can be tried for a short time
  * @param sort puts a sort on top of that; null if the rows need none
  * @param fetchesLate whether the documents are read only after sort and skip
- * @param reaches see {@link Access#reaches}
  */
 public record Candidate(
-    String name,
-    PlanNode rows,
-    UnaryOperator<PlanNode> sort,
-    boolean fetchesLate,
-    Window window,
-    Predicate<Doc> reaches) {
+    String name, PlanNode rows, UnaryOperator<PlanNode> sort, boolean fetchesLate, Window window) {
   /** The whole plan over a way of access. */
   static Candidate of(Access access, QuerySpec spec, SortMemory memory) {
     PlanNode rows =
@@ -40,7 +32,7 @@ public record Candidate(
     PlanNode keys = rows instanceof Fetch fetch ? fetch.withoutNeedless() : rows;
     Window window = spec.window();
     if (access.ordered()) {
-      return new Candidate(access.name(), keys, null, keys != rows, window, access.reaches());
+      return new Candidate(access.name(), keys, null, keys != rows, window);
     }
     Function<PlanNode, SortRows> sort =
         input -> new SortRows(input, spec.sort(), spec.wanted(), memory);
@@ -49,19 +41,18 @@ public record Candidate(
             ? KeyOrder.of(keys, spec.sort(), spec.collation())
             : null;
     return byKeys == null
-        ? new Candidate(access.name(), rows, sort::apply, false, window, access.reaches())
+        ? new Candidate(access.name(), rows, sort::apply, false, window)
         : new Candidate(
             access.name(),
             keys,
             input -> new SortKeys(sort.apply(input), byKeys, spec.filter()),
             true,
-            window,
-            access.reaches());
+            window);
   }
 
   /** The same plan for all of its rows. */
   Candidate withoutWindow() {
-    return new Candidate(name, rows, sort, fetchesLate, Window.ALL, reaches);
+    return new Candidate(name, rows, sort, fetchesLate, Window.ALL);
   }
 
   /** All steps. */

@@ -47,7 +47,7 @@ record IndexAccess(IndexChoice choice, PlanningScope scope) {
     boolean ordered = order != 0 || split > 0;
     PlanNode rows =
         tests.ofDocuments() == null ? rows(keys, ordered) : new Fetch(keys, tests.ofDocuments());
-    return new Access(choice.name(), rows, ordered, choice.isNarrow(), choice::reaches);
+    return new Access(choice.name(), rows, ordered, choice.isNarrow());
   }
 
   /** Where the conditions are tested that the bounds do not prove; null for none. */

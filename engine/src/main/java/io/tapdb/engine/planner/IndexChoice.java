@@ -245,14 +245,6 @@ final class IndexChoice {
     return proven.stream().allMatch(each -> each.matches(document));
   }
 
-  /** Whether a document is in the index, and meets the conjuncts that the bounds come from. */
-  boolean reaches(Doc document) {
-    return (!index.isPartial() || index.definition().partial().filter().matches(document))
-        && (fields.reason() == null || fields.reason().matches(document))
-        && IntStream.range(0, index.fields().size())
-            .allMatch(i -> fields.of(i).stream().allMatch(each -> each.source().matches(document)));
-  }
-
   /**
    * Whether the index provides the sort order.
    *

@@ -3,7 +3,6 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Or;
@@ -16,7 +15,6 @@ import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Plans an {@code $or} with an index for each branch. The conditions next to it are pushed into
@@ -249,7 +247,7 @@ final class OrAccess {
     List<Candidate> rivals = new ArrayList<>();
     for (Access way : ways) {
       PlanNode rows = step.apply(way);
-      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window, way.reaches()));
+      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window));
     }
     return rivals.size() == 1
         ? rivals.getFirst().rows()
@@ -260,11 +258,7 @@ final class OrAccess {
   private static Access over(
       List<List<Access>> branches, String name, PlanNode rows, boolean ordered) {
     boolean narrow = branches.stream().allMatch(ways -> ways.stream().anyMatch(Access::narrow));
-    Predicate<Doc> reaches =
-        document ->
-            branches.stream()
-                .anyMatch(ways -> ways.stream().allMatch(way -> way.reaches().test(document)));
-    return new Access(name, rows, ordered, narrow, reaches);
+    return new Access(name, rows, ordered, narrow);
   }
 
   private static PlanNode tested(PlanNode rows, List<Filter> conditions) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.planner;
 
-import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.RandomRecords;
 import io.tapdb.engine.plan.Reader;
@@ -19,11 +18,11 @@ import java.util.SplittableRandom;
 final class ScanSample {
   private static final int DOCUMENTS = 100;
 
-  /** A plan that reaches fewer of them is better than a scan. */
-  private static final int FEW = 67;
+  /** A plan that costs less for them is better than a scan: as much as to fetch two thirds. */
+  private static final double LOW = 0.67 * DOCUMENTS * (1 + Attempt.DOCUMENT);
 
-  /** A plan that reads so many of them is worse. */
-  private static final int MOST = 80;
+  /** A plan that costs so much is worse. */
+  private static final double HIGH = 0.8 * DOCUMENTS * (1 + Attempt.DOCUMENT);
 
   private ScanSample() {}
 
@@ -39,42 +38,62 @@ final class ScanSample {
       return outcomes;
     }
     List<Outcome> rivals = outcomes.stream().filter(each -> each != scan).toList();
-    int[] reached = reachedBy(rivals, reader.lend());
-    int narrowest = 0;
-    for (int i = 1; i < reached.length; i++) {
-      narrowest = reached[i] < reached[narrowest] ? i : narrowest;
+    double[] costs = costsOf(rivals, reader.lend());
+    if (costs == null) {
+      return outcomes;
     }
-    if (best == scan && reached[narrowest] < FEW) {
-      return wonBy(rivals.get(narrowest), outcomes);
+    int cheapest = 0;
+    for (int i = 1; i < costs.length; i++) {
+      cheapest = costs[i] < costs[cheapest] ? i : cheapest;
+    }
+    if (best == scan && costs[cheapest] < LOW) {
+      return wonBy(rivals.get(cheapest), outcomes);
     }
     boolean allFetch =
         rivals.stream()
             .allMatch(each -> 2 * each.stage().docsExamined() >= each.stage().keysExamined());
-    return allFetch && reached[narrowest] >= MOST ? wonBy(scan, outcomes) : outcomes;
+    return allFetch && costs[cheapest] >= HIGH ? wonBy(scan, outcomes) : outcomes;
   }
 
-  /** The filter of a clustered collection bounds its scan, and one that can fail is not tested. */
+  /** The filter of a clustered collection bounds its scan. */
   private static boolean isPlainScan(Outcome outcome) {
     return outcome.candidate().rows() instanceof CollectionScan scan
-        && !scan.collection().isClustered()
-        && (scan.filter() == null || Filters.cannotFail(scan.filter()));
+        && !scan.collection().isClustered();
   }
 
-  /** For each plan, how many documents of the sample lie within its bounds. */
-  private static int[] reachedBy(List<Outcome> plans, Reader reader) {
-    int[] reached = new int[plans.size()];
+  /**
+   * What each plan would spend on the sample, if it read each document that it has a key of.
+   *
+   * @return null if it takes more to find that out than to scan the collection
+   */
+  private static double[] costsOf(List<Outcome> plans, Reader reader) {
+    double[] costs = new double[plans.size()];
     // the same data get the same plan
     SplittableRandom random = new SplittableRandom(reader.records());
-    try (Stage sample = new RandomRecords(DOCUMENTS, random).open(reader)) {
+    reader.after(
+        reader.records(),
+        () -> {
+          throw new OutOfWork();
+        });
+    try (Stage sample = new RandomRecords(DOCUMENTS, random).open(reader);
+        KeysInBounds inBounds = new KeysInBounds(reader)) {
       Row row = new Row();
       for (int drawn = 0; drawn < DOCUMENTS && sample.next(row); drawn++) {
-        for (int i = 0; i < reached.length; i++) {
-          reached[i] += plans.get(i).candidate().reaches().test(row.document) ? 1 : 0;
+        inBounds.turnTo(row.document);
+        for (int i = 0; i < costs.length; i++) {
+          // more cannot change the choice, and long arrays would take long
+          if (costs[i] < HIGH) {
+            long keys = inBounds.of(plans.get(i).candidate().rows());
+            costs[i] += keys == 0 ? 0 : keys + Attempt.DOCUMENT;
+          }
         }
       }
+      return costs;
+    } catch (OutOfWork stopped) {
+      return null;
+    } finally {
+      reader.operation().tried(reader.examined());
     }
-    reader.operation().tried(reader.examined());
-    return reached;
   }
 
   private static List<Outcome> wonBy(Outcome winner, List<Outcome> outcomes) {

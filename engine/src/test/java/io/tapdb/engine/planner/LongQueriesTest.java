@@ -148,6 +148,24 @@ class LongQueriesTest {
 
   @Test
   @Tag("full")
+  void anIndexDoesNotReplaceAScanIfItsBoundsAreWiderThanTheCondition() {
+    fill(40_000);
+    engine.createIndex("{key: {'items.qty': 1}}");
+    engine.update("{at: {$gte: 5000}}", "{$set: {items: [{qty: 1}]}}", true, false);
+    assertThat(run("{$expr: {$lte: ['$items.qty', 40]}}", 5000).keys).isZero();
+  }
+
+  @Test
+  @Tag("full")
+  void anIndexDoesNotReplaceAScanIfItHasManyKeysOfFewDocuments() {
+    fill(40_000);
+    engine.createIndex("{key: {tags: 1}}");
+    engine.update("{at: {$lt: 20000}}", "{$set: {tags: [1, 2, 3, 4, 5]}}", true, false);
+    assertThat(run("{tags: {$gt: 0}}", 20_000).keys).isZero();
+  }
+
+  @Test
+  @Tag("full")
   void aLongPlanGivesWayByItsKeysAndDocumentsTogether() {
     fill(40_000);
     engine.createIndex("{key: {y: 1}}");
