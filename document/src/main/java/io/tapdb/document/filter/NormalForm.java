@@ -4,6 +4,7 @@ package io.tapdb.document.filter;
 import io.tapdb.document.WorkMeter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Brings a filter into the form that the planner reads. It matches the same documents, but gives no
@@ -15,7 +16,8 @@ import java.util.List;
  *   <li>A negation moves down to the conditions on paths.
  *   <li>What is always true or always false, such as an empty {@code $in}, is folded away, and so
  *       is a list that has one arm left. A repeated condition stands once, and {@code A or (A and
- *       B)} is {@code A}, as is {@code A and (A or B)}.
+ *       B)} is {@code A}, as is {@code A and (A or B)}. Any list goes that adds nothing to a part
+ *       beside it.
  *   <li>{@code (A or B) and (A or C)} is {@code A or (B and C)}.
  *   <li>An {@code $or} inside {@code $elemMatch} also stands outside it.
  * </ul>
@@ -25,6 +27,9 @@ import java.util.List;
 public final class NormalForm {
   /** Conjuncts are compared in pairs only up to this number. */
   private static final int MAX_COMPARED = 16;
+
+  /** So many lists of two conditions together are opened to see whether one implies the other. */
+  private static final int MAX_OPENED = 4;
 
   /** The copies of an {@code $elemMatch} for its branches may be so many times as long. */
   private static final int MAX_GROWTH = 4;
@@ -133,7 +138,7 @@ public final class NormalForm {
       }
       List<Filter> once = withoutRepeats(whole.children(), meter);
       decided |= once == null;
-      once = once == null ? null : withoutAbsorbed(once, meter);
+      once = once == null ? null : withoutAbsorbed(once, all, meter);
       if (once != null && once.size() < whole.children().size()) {
         whole = all ? LogicalFilter.and(once, meter) : LogicalFilter.or(once, meter);
       }
@@ -226,13 +231,13 @@ public final class NormalForm {
     return once;
   }
 
-  /** Leaves out each list that has all conditions of another part among its own. */
-  private static List<Filter> withoutAbsorbed(List<Filter> parts, WorkMeter meter) {
+  /** Leaves out each list that adds nothing to another part. */
+  private static List<Filter> withoutAbsorbed(List<Filter> parts, boolean all, WorkMeter meter) {
     List<Filter> kept = new ArrayList<>(parts);
     for (Filter part : parts) {
       if ((part instanceof And || part instanceof Or)
           && part.children().size() <= MAX_COMPARED
-          && kept.stream().anyMatch(other -> other != part && hasAll(part, other, meter))
+          && kept.stream().anyMatch(other -> absorbs(other, part, all, meter))
           && SearchFilters.of(part).isEmpty()) {
         kept.removeIf(each -> each == part);
       }
@@ -240,15 +245,32 @@ public final class NormalForm {
     return kept;
   }
 
-  private static boolean hasAll(Filter list, Filter other, WorkMeter meter) {
+  /** A part that may fail can come after an expression that the list guards. */
+  private static boolean absorbs(Filter other, Filter list, boolean all, WorkMeter meter) {
+    return other != list
+        && implies(all ? other : list, all ? list : other, MAX_OPENED, meter)
+        && Filters.cannotFail(other);
+  }
+
+  /** Whether one condition follows from another, by the same tests of paths in both. */
+  private static boolean implies(Filter given, Filter wanted, int lists, WorkMeter meter) {
     meter.pass(0);
-    for (Filter each : other.getClass() == list.getClass() ? other.children() : List.of(other)) {
-      PathFilter same = each instanceof PathFilter leaf ? like(leaf, list.children(), meter) : null;
-      if (same == null || same.isNegated() != ((PathFilter) each).isNegated()) {
-        return false;
-      }
+    if (given instanceof PathFilter one && wanted instanceof PathFilter other) {
+      return one.isNegated() == other.isNegated() && like(one, List.of(other), meter) != null;
     }
-    return true;
+    if (lists == 0) {
+      return false;
+    }
+    Predicate<Filter> suffices = each -> implies(each, wanted, lists - 1, meter);
+    Predicate<Filter> follows = each -> implies(given, each, lists - 1, meter);
+    if (given instanceof Or) {
+      return given.children().stream().allMatch(suffices);
+    }
+    if (wanted instanceof And) {
+      return wanted.children().stream().allMatch(follows);
+    }
+    return (given instanceof And && given.children().stream().anyMatch(suffices))
+        || (wanted instanceof Or && wanted.children().stream().anyMatch(follows));
   }
 
   private static PathFilter like(PathFilter leaf, List<Filter> others, WorkMeter meter) {

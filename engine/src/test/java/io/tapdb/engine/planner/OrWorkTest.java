@@ -33,6 +33,15 @@ class OrWorkTest extends WorkFixture {
   }
 
   @Test
+  void aListThatFollowsFromAnotherNeedsNoDocuments() {
+    index("{zone: 1, tags: 1}");
+    examines(
+        "{$and: [{$or: [{zone: 0, tags: 'gold'}, {zone: 0, tags: 'new'}]}, {$or: [{zone: 0}, {x: 1}]}]}"
+            + " | 8 | 8 | 0",
+        request -> request.withProjection(Json.parse("{_id: 0, zone: 1}")));
+  }
+
+  @Test
   void aBranchOfAUnionSortsByNullsWithoutTheirDocuments() {
     index("{zone: 1, rare: 1}", "{at: 1}");
     examines(
