@@ -4,6 +4,7 @@ package io.tapdb.server.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.ConnectivityState;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -227,6 +228,8 @@ class PortListenerTest {
       assertThatThrownBy(() -> client.ok("{ping: 1}"))
           .hasMessageContaining("UNAVAILABLE")
           .hasMessageContaining("too many connections");
+      // until the client has seen the end of that connection, it would send its next call on it
+      Eventually.until(() -> client.channel().getState(false) != ConnectivityState.READY);
       Eventually.until(() -> listener.openConnections() == 2);
       try (Socket wire = connect()) {
         wire.getOutputStream().write(new byte[] {0x10, 0x01, 0, 0});
