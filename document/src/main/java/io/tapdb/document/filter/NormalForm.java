@@ -252,11 +252,11 @@ public final class NormalForm {
         && Filters.cannotFail(other);
   }
 
-  /** Whether one condition follows from another, by the same tests of paths in both. */
+  /** Whether one condition follows from another, by the tests of paths in both. */
   private static boolean implies(Filter given, Filter wanted, int lists, WorkMeter meter) {
     meter.pass(0);
     if (given instanceof PathFilter one && wanted instanceof PathFilter other) {
-      return one.isNegated() == other.isNegated() && like(one, List.of(other), meter) != null;
+      return one.implies(other);
     }
     if (lists == 0) {
       return false;

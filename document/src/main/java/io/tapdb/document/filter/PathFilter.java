@@ -50,14 +50,23 @@ public final class PathFilter implements Filter {
 
   /** Whether it has the same test, negated or not. */
   boolean testsLike(PathFilter other) {
-    return isWrittenLike(other) || acceptsLike(other);
+    return isWrittenLike(other) || (acceptsAllOf(other) && other.acceptsAllOf(this));
+  }
+
+  /** Whether the other matches wherever this does; a denial means nothing. */
+  boolean implies(PathFilter other) {
+    if (negated != other.negated || !path.text().equals(other.path.text())) {
+      return false;
+    }
+    meter.pass(argument().length());
+    return isWrittenLike(other) || (negated ? acceptsAllOf(other) : other.acceptsAllOf(this));
   }
 
   /** Other constants may mean the same: 1 and 1.0, a list in another order, or by a collation. */
-  private boolean acceptsLike(PathFilter other) {
+  private boolean acceptsAllOf(PathFilter other) {
     Intervals mine = acceptedValues();
     Intervals others = mine == null ? null : other.acceptedValues();
-    return others != null && mine.cover(others) && others.cover(mine);
+    return others != null && mine.cover(others);
   }
 
   /** All that a short comparison or list accepts; null if intervals do not tell. */

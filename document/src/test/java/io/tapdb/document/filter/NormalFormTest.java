@@ -11,12 +11,25 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.testkit.Seeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class NormalFormTest {
+  private static final List<String> TESTS =
+      List.of(
+          "1",
+          "1",
+          "{$ne: 1}",
+          "{$in: [1, 1]}",
+          "{$nin: [1]}",
+          "{$in: [1, null]}",
+          "{$nin: [1, 2]}",
+          "{$gte: 1}",
+          "{$lte: 1}");
+
   private static Filter normal(Doc filter) {
     return NormalForm.of(Filters.parse(filter, context()), WorkMeter.NONE);
   }
@@ -36,6 +49,9 @@ class NormalFormTest {
             {$or: [{a: 1, b: 2}, {a: 1}]} | {a: {$eq: 1}}
             {$or: [{a: 1, b: 2}, {b: 2, a: 1}, {a: 1, b: 2, c: 3}]} | {$and: [{b: {$eq: 2}}, {a: {$eq: 1}}]}
             {a: 1, $or: [{a: 1}, {b: 2}]} | {a: {$eq: 1}}
+            {a: 1, $or: [{a: {$lt: 5}}, {b: 2}]} | {a: {$eq: 1}}
+            {$or: [{a: {$in: [1, 2]}}, {a: 1, b: 2}]} | {a: {$in: [1, 2]}}
+            {$or: [{a: {$ne: 1}}, {a: {$nin: [1, 2]}, b: 2}]} | {a: {$not: {$eq: 1}}}
             {$and: [{$or: [{a: 1, b: 1}, {a: 1, c: 1}]}, {$or: [{a: 1}, {d: 1}]}]} | {$or: [{$and: [{a: {$eq: 1}}, {b: {$eq: 1}}]}, {$and: [{a: {$eq: 1}}, {c: {$eq: 1}}]}]}
             {a: {$all: [1, 1]}} | {a: {$eq: 1}}
             {$nor: [{a: {$ne: 1}}, {b: 2}]} | {$and: [{a: {$eq: 1}}, {b: {$not: {$eq: 2}}}]}
@@ -74,18 +90,21 @@ class NormalFormTest {
   /** Random filters seldom repeat a condition, which most rules need. */
   @Test
   void aFormulaOfFewConditionsKeepsItsTruthTable() {
+    List<String> values = List.of("0", "1", "2", "null", "[0, 2]");
+    List<Doc> documents = new ArrayList<>();
+    for (String one : values) {
+      for (String other : values) {
+        values.forEach(
+            last -> documents.add(doc("{f0: %s, f1: %s, f2: %s}".formatted(one, other, last))));
+      }
+    }
     Seeds.forEach(
         1500,
         random -> {
           Doc filter = doc(formula(random, 3));
           Filter written = Filters.parse(filter, context());
           Filter normal = normal(filter);
-          for (int bits = 0; bits < 16; bits++) {
-            DocWriter fields = new DocWriter();
-            for (int i = 0; i < 4; i++) {
-              fields.put("f" + i, (bits >> i) & 1);
-            }
-            Doc document = fields.build();
+          for (Doc document : documents) {
             assertThat(normal.matches(document))
                 .as("%s on %s", filter, document)
                 .isEqualTo(written.matches(document));
@@ -95,8 +114,7 @@ class NormalFormTest {
 
   private static String formula(RandomGenerator random, int depth) {
     if (depth == 0 || random.nextInt(5) == 0) {
-      List<String> tests = List.of("1", "1", "{$ne: 1}", "{$in: [1, 1]}", "{$nin: [1]}");
-      return "{f" + random.nextInt(4) + ": " + tests.get(random.nextInt(tests.size())) + "}";
+      return "{f" + random.nextInt(3) + ": " + TESTS.get(random.nextInt(TESTS.size())) + "}";
     }
     String operator = List.of("$and", "$and", "$or", "$or", "$nor").get(random.nextInt(5));
     List<String> parts =
