@@ -137,7 +137,7 @@ public final class Intervals {
   }
 
   /** Whether they contain every value of the others. */
-  boolean cover(Intervals others) {
+  public boolean cover(Intervals others) {
     List<Interval> shared = intersect(others).list;
     if (shared.size() != others.list.size()) {
       return false;

@@ -234,13 +234,18 @@ public final class Predicates {
     return true;
   }
 
-  /** Null if one of them is. */
+  /** Null if one of them is. Exact if those that are exact leave nothing to the others. */
   private Intervals union(List<Intervals> each) {
     if (each.stream().anyMatch(Objects::isNull)) {
       return null;
     }
     each.forEach(one -> meter.count((long) Planner.INTERVAL_BYTES * one.list().size()));
-    return Intervals.ofAny(each);
+    Intervals any = Intervals.ofAny(each);
+    if (any.isExact()) {
+      return any;
+    }
+    Intervals proving = Intervals.ofAny(each.stream().filter(Intervals::isExact).toList());
+    return proving.cover(any) ? proving : any;
   }
 
   /** The conditions at all paths. */

@@ -42,6 +42,18 @@ class OrWorkTest extends WorkFixture {
   }
 
   @Test
+  void aBranchWithinTheKeysOfAnotherNeedsNoDocuments() {
+    index("{zone: 1, x: 1}");
+    examines(
+        """
+        {$or: [{$and: [{zone: 1}, {zone: {$in: [1, 2]}}]}, {zone: 1, gone: null}]} | 200 | 200 | 0
+        {$or: [{zone: 1, x: {$gte: 7}}, {zone: 1, x: 7, gone: null}]} | 80 | 80 | 0
+        {$or: [{zone: 1}, {zone: {$gt: 0, $lt: 2}, $and: [{zone: {$in: [0, 1, 2]}}], gone: null}]} | 200 | 200 | 0
+        """,
+        request -> request.withProjection(Json.parse("{_id: 0, zone: 1}")));
+  }
+
+  @Test
   void aBranchOfAUnionSortsByNullsWithoutTheirDocuments() {
     index("{zone: 1, rare: 1}", "{at: 1}");
     examines(
