@@ -65,7 +65,8 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
     return parts().map(scan -> scan.replaceAll("[ \"]", "")).toList();
   }
 
-  private Stream<String> parts() {
+  /** Each scan of the plan, as its server spells it. */
+  Stream<String> parts() {
     return Stream.of(plan.split(", (?=[A-Z])", -1));
   }
 

@@ -212,6 +212,27 @@ class CostJudgingTest {
     assertThat(excuse.isPresent()).isEqualTo(isExcused);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          IXSCAN { a: 1, b: 1 }                        | true
+          IXSCAN { a: 1, b: 1 }, IXSCAN { a: 1, b: 1 } | true
+          IXSCAN { a: 1 }, IXSCAN { b: 1 }             | false
+          """)
+  void theIndexOfAPlanIsFoundInEachOfItsScans(String plan, boolean isExcused) {
+    BsonDocument index =
+        BsonDocument.parse("{key: {a: 1, b: 1}, partialFilterExpression: {c: null}}");
+    Optional<String> excuse =
+        excuseFor(
+            "{count: 'c', query: {c: null}}",
+            new Cost(900, 0, false, plan),
+            new Cost(900, 900, false, "IXSCAN {\"a\": 1, \"b\": 1}"),
+            new Further(0, true, List.of(index)));
+    assertThat(excuse.isPresent()).isEqualTo(isExcused);
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRequests() {
     Workload one = new Workload(1);

@@ -311,10 +311,12 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && indexesOfMongod(excess).anyMatch(index -> index.containsKey("collation"));
   }
 
+  /** The indexes with the fields that all scans of MongoDB have read. */
   private static Stream<BsonDocument> indexesOfMongod(Excess excess) {
-    List<String> fields = fieldsOf(excess.mongod.plan());
+    Set<List<String>> scanned =
+        excess.mongod.parts().map(CostTolerance::fieldsOf).collect(Collectors.toSet());
     return excess.probe.indexes().stream()
-        .filter(index -> List.copyOf(index.getDocument("key").keySet()).equals(fields));
+        .filter(index -> scanned.equals(Set.of(List.copyOf(index.getDocument("key").keySet()))));
   }
 
   private static boolean trustsInJoin(Excess excess) {
