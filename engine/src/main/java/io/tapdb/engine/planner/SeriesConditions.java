@@ -47,7 +47,8 @@ final class SeriesConditions {
       String path = each.path().text();
       if (path.equals(fields.time())
           && each.intervals().isExact()
-          && each.intervals().list().size() == 1) {
+          && each.intervals().list().size() == 1
+          && holdsForKeys(each)) {
         proven.add(each.source());
       } else if (!fields.isInMeta(path)) {
         addSpan(each, spans);

@@ -91,6 +91,7 @@ final class RandomMeasurements {
               "{d: {$type: 'double'}}",
               "{d: {$exists: false}}",
               "{d: {$regex: '^x'}}",
+              "{t: {" + operator + ": " + requests.scalar() + "}}",
               "{_id: {" + operator + ": " + random.nextInt(ids + 1) + "}}");
       default -> requests.filter(1);
     };

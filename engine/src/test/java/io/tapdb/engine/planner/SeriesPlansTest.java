@@ -9,6 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindAndModifyRequest;
@@ -104,6 +105,13 @@ class SeriesPlansTest {
     assertThat(String.join(" ", names)).isEqualTo(steps);
     assertThat(Numbers.toLong(ran.get("totalKeysExamined"))).isBetween(1L, slices);
     assertThat(Numbers.toLong(ran.get("totalDocsExamined"))).isBetween(1L, rows);
+  }
+
+  @Test
+  void noTimeMatchesAStringWhateverTheCollation() {
+    Collation english = Collation.of(Value.of(Json.parse("{locale: 'en'}")));
+    FindRequest request = TestEngine.query("{t: {$gte: '2024'}}").withCollation(english);
+    assertThat(engine.find(request.withWindow(0, 1))).isEmpty();
   }
 
   @Test
