@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>An {@code $expr} is taken apart ({@link ExpressionParts}).
- *   <li>In a conjunction, what may fail comes after the conditions that cannot.
+ *   <li>In a list, what may fail comes after the conditions that cannot.
  *   <li>A negation moves down to the conditions on paths.
  *   <li>What is always true or always false, such as an empty {@code $in}, is folded away, and so
  *       is a list that has one arm left. A repeated condition stands once, and {@code A or (A and
@@ -61,7 +61,9 @@ public final class NormalForm {
 
   /** As in MongoDB, a condition guards an expression beside it, wherever it is written. */
   private static List<Filter> inOrderOfTests(Filter filter) {
-    if (!(filter instanceof And) || Filters.cannotFail(filter)) {
+    // the order of the branches with a search decides which gives a row its metadata
+    if (Filters.cannotFail(filter)
+        || !(filter instanceof And || SearchFilters.of(filter).isEmpty())) {
       return filter.children();
     }
     List<Filter> first = new ArrayList<>();

@@ -45,6 +45,8 @@ class NormalFormTest {
             {a: 1, b: {$all: []}} | {$alwaysFalse: 1}
             {$or: [{a: 1}, {b: {$nin: []}}]} | {}
             {$expr: {$size: "$b"}, a: 1} | {$and: [{a: {$eq: 1}}, {$expr: {$size: "$b"}}]}
+            {$or: [{a: 0, b: 1}, {$expr: {$size: "$b"}}, {a: {$lt: 5}}]} | {$or: [{a: {$lt: 5}}, {$expr: {$size: "$b"}}]}
+            {$nor: [{$expr: {$size: "$b"}}, {a: 1}]} | {$and: [{a: {$not: {$eq: 1}}}, {$nor: [{$expr: {$size: "$b"}}]}]}
             {a: {$ne: 1}, $or: [{a: 1}, {b: 2}]} | {$and: [{a: {$not: {$eq: 1}}}, {b: {$eq: 2}}]}
             {$or: [{a: 1, b: 2}, {a: 1}]} | {a: {$eq: 1}}
             {$or: [{a: 1, b: 2}, {b: 2, a: 1}, {a: 1, b: 2, c: 3}]} | {$and: [{b: {$eq: 2}}, {a: {$eq: 1}}]}
