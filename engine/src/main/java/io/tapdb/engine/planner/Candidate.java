@@ -37,9 +37,7 @@ public record Candidate(
     Function<PlanNode, SortRows> sort =
         input -> new SortRows(input, spec.sort(), spec.wanted(), memory);
     KeyOrder byKeys =
-        keys != rows && !window.equals(Window.ALL)
-            ? KeyOrder.of(keys, spec.sort(), spec.collation())
-            : null;
+        keys != rows && !window.isAll() ? KeyOrder.of(keys, spec.sort(), spec.collation()) : null;
     return byKeys == null
         ? new Candidate(access.name(), rows, sort::apply, false, window)
         : new Candidate(

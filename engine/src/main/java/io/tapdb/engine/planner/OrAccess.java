@@ -96,7 +96,7 @@ final class OrAccess {
     }
     List<List<Access>> branches = branches(or, pushed, null);
     addUnion(name, branches, OrAccess::withoutNeedlessFetch, beside);
-    if (sort != null && paths.scope().spec().window().likely().limit() > 0 && beside.isEmpty()) {
+    if (sort != null && !paths.scope().spec().window().isAll() && beside.isEmpty()) {
       addUnion(name + " of keys", withSortKeys(branches), this::sortable, beside);
     }
     if (required && found.isEmpty()) {

@@ -111,7 +111,11 @@ final class PlanTrial {
 
   /** The rows after which a plan has shown its worth; a sort returns none while its rivals do. */
   long firstBatch(Candidate candidate) {
-    return anyOrdered && !candidate.ordered() ? Long.MAX_VALUE : FIRST_BATCH;
+    if (anyOrdered && !candidate.ordered()) {
+      return Long.MAX_VALUE;
+    }
+    // a client waits for the skipped rows too; for the whole work, a batch is only a sample
+    return new Window(judgesWhole ? 0 : candidate.window().skip(), FIRST_BATCH).wanted();
   }
 
   /**
@@ -123,7 +127,8 @@ final class PlanTrial {
    */
   List<Outcome> begin(Reader reader, Candidate running) {
     if (!judgesWhole) {
-      return !anyOrdered || candidates.getFirst().window().likely().wanted() > FIRST_BATCH
+      long results = candidates.getFirst().window().likely().returnedOf(Long.MAX_VALUE);
+      return !anyOrdered || results > FIRST_BATCH
           ? grow(reader, running, Progress.FINISHED, Progress.BATCH)
           : grow(reader, running, Progress.FINISHED);
     }

@@ -20,6 +20,11 @@ public record Window(long skip, long limit, long expected) {
     this(skip, limit, 0);
   }
 
+  /** Whether every row is read, so that none of their documents can be spared. */
+  boolean isAll() {
+    return equals(ALL);
+  }
+
   /** The rows by which plans are judged. */
   public Window likely() {
     return limit > 0 || expected == 0 ? this : new Window(skip, expected);

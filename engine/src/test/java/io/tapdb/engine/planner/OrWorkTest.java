@@ -87,6 +87,32 @@ class OrWorkTest extends WorkFixture {
   }
 
   @Test
+  void aUnionReadsNoDocumentsOfTheKeysThatAreSkipped() {
+    index("{zone: 1}", "{at: 1}");
+    for (int limit : new int[] {500, 0}) {
+      examines(
+          """
+          {$or: [{zone: 1}, {at: []}]} | 10 | 201 | 10
+          {$or: [{zone: 1}, {at: 2}]} | 11 | 202 | 12
+          """,
+          request ->
+              request
+                  .withSort(Json.parse("{zone: -1}"))
+                  .withProjection(Json.parse("{_id: 0, zone: 1, 'items.x': 1}"))
+                  .withWindow(190, limit));
+    }
+  }
+
+  @Test
+  void rowsThatAreSkippedDoNotWinATrialForTheOrderOfAnIndex() {
+    engine.insert(IntStream.range(800, 4000).mapToObj(i -> Json.parse("{at: " + i + "}")).toList());
+    index("{zone: 1}", "{at: 1}");
+    examines(
+        "{$or: [{at: {$lt: 3340}}, {zone: -1}]} | 20 | 3341 | 20",
+        request -> request.withSort(Json.parse("{at: -1}")).withWindow(2000, 20));
+  }
+
+  @Test
   void eachBranchTakesItsOwnBestIndexAndEqualScansAreShared() {
     index("{zone: 1}", "{at: 1}", "{name: 1}");
     examines(
