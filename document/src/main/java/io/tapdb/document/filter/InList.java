@@ -3,6 +3,8 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
+import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.ArrayList;
@@ -39,6 +41,28 @@ final class InList implements ValueMatcher {
     this.sorted = ListedValues.of(comparable, meter.counting(BsonOrder.COMPARATOR));
     this.patterns = patterns.toArray(new RegexMatcher[0]);
     this.nulls = comparable.size() < values.size() ? Nulls.of(parser) : null;
+  }
+
+  /** Only the patterns of a list, or only its values. */
+  private InList(InList whole, boolean ofPatterns) {
+    DocWriter written = DocWriter.array();
+    whole.meter.pass(whole.argument.length());
+    whole.argument.doc().values().stream()
+        .filter(value -> (value.type() == BsonTypes.REGEX) == ofPatterns)
+        .forEach(written::add);
+    this.argument = written.buildArray();
+    this.meter = whole.meter;
+    this.collation = ofPatterns ? Collation.SIMPLE : whole.collation;
+    this.sorted = ofPatterns ? List.of() : whole.sorted;
+    this.patterns = ofPatterns ? whole.patterns : new RegexMatcher[0];
+    this.nulls = ofPatterns ? null : whole.nulls;
+  }
+
+  /** Strings with a collation and patterns need different indexes: a list of each, or none. */
+  List<InList> byKindOfIndex() {
+    return patterns.length > 0 && usesCollation() && sorted.stream().anyMatch(Collation::hasString)
+        ? List.of(new InList(this, false), new InList(this, true))
+        : List.of();
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  *       beside it.
  *   <li>{@code (A or B) and (A or C)} is {@code A or (B and C)}.
  *   <li>An {@code $or} inside {@code $elemMatch} also stands outside it.
+ *   <li>With a collation, the patterns of an {@code $in} stand in a branch apart from its strings.
  * </ul>
  *
  * <p>The parser has read an {@code $or} of values as {@code $in} already ({@link ListedOr}).
@@ -77,6 +78,11 @@ public final class NormalForm {
     ValueMatcher test = leaf.test() instanceof ElemMatchValue each ? each.test() : leaf.test();
     if (test instanceof InList && test.argument().doc().isEmpty()) {
       return Always.of(leaf.isNegated());
+    }
+    if (leaf.test() instanceof InList list && !leaf.isNegated()) {
+      List<Filter> parts = new ArrayList<>(0);
+      list.byKindOfIndex().forEach(each -> parts.add(leaf.withTest(each)));
+      return parts.isEmpty() ? leaf : new Or(parts, meter);
     }
     if (leaf.elementFilter() == null) {
       return leaf;

@@ -111,6 +111,10 @@ public final class PathFilter implements Filter {
     return new PathFilter(path, new ElemMatchObject(argument, ofElements, meter), false, meter);
   }
 
+  PathFilter withTest(ValueMatcher other) {
+    return new PathFilter(path, other, negated, meter);
+  }
+
   PathFilter at(FieldPath other) {
     return new PathFilter(other, test, negated, meter);
   }

@@ -142,6 +142,18 @@ class QueryWorkTest extends WorkFixture {
   }
 
   @Test
+  void theStringsAndThePatternsOfAListEachTakeTheirIndex() {
+    index("{name: 1}", "{name: 1}, name: 'english', collation: {locale: 'en'}");
+    examines(
+        """
+        {$or: [{name: {$in: ["Name1", "Name2"]}}, {name: /^Name79/}]} | 13 | 16 | 13
+        {name: {$in: [null, /^Name79/, "Name790", "Name2"]}} | 12 | 18 | 13
+        {name: {$nin: [/^Name[2-9]/, "Name1"]}} | 111 | 800 | 800
+        """,
+        request -> request.withCollation(ENGLISH));
+  }
+
+  @Test
   void emptyListsAndListsOfOneArmAreFoldedAway() {
     index("{at: 1}");
     examines(
