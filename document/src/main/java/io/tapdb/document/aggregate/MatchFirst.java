@@ -2,23 +2,34 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.filter.Always;
+import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.NormalForm;
 import java.util.List;
 
-/** Moves conditions before a stage that keeps their fields, or only gives them other names. */
+/**
+ * Moves conditions before a stage that keeps their fields, or only gives them other names. A filter
+ * that every row passes goes, since it would hold later stages back.
+ */
 final class MatchFirst implements RewriteRule {
   @Override
   public List<Stage> apply(Stage first, Stage second, WorkMeter meter) {
     if (!(second instanceof Match match)) {
       return null;
     }
+    Filter normal = NormalForm.of(match.filter(), meter);
+    // with a variable it stays, so that a join has the same stages for all of its rows
+    if (normal == Always.TRUE && !ExpressionText.mentions(Value.of(match.describe()), "$$")) {
+      return List.of(first);
+    }
     if (first instanceof Sort sort) {
       return sort.limit() == 0 ? List.of(new Match(match.filter()), sort) : null;
     }
-    if (onlyChangesRows(first) && NormalForm.of(match.filter(), meter) == Always.FALSE) {
+    if (onlyChangesRows(first) && normal == Always.FALSE) {
       return List.of(match, first);
     }
     MatchParts parts =

@@ -58,6 +58,8 @@ class PipelineWorkTest {
         {$sort: {a: 1}}, {$limit: 504}, {$skip: 500} | 4 | 504 | 4
         {$sort: {a: 1}}, {$skip: 100}, {$limit: 404}, {$skip: 400} | 4 | 504 | 4
         {$match: {a: {$gte: 0}}}, {$skip: 596} | 4 | 600 | 4
+        {$lookup: {from: "c", localField: "a", foreignField: "_id", as: "j"}}, {$match: {$and: [{}, {a: {$gte: 0}}]}}, {$skip: 596} | 4 | 604 | 8
+        {$sort: {a: 1}}, {$limit: 504}, {$match: {u: {$nin: []}}}, {$skip: 500} | 4 | 504 | 4
         {$limit: 4}, {$skip: 4} | 0 | 0 | 4
         {$skip: 596}, {$limit: 9223372036854775807} | 4 | 0 | 600
         {$sort: {g: 1, at: -1}}, {$skip: 300}, {$group: {_id: "$g", f: {$first: "$_id"}}} | 3 | 600 | 300
@@ -204,6 +206,7 @@ class PipelineWorkTest {
         {$lookup: {from: "c", localField: "u", foreignField: "u", as: "j"}} | 600 | 0 | 1800
         {$lookup: {from: "c", localField: "none", foreignField: "u", as: "j"}} | 600 | 0 | 1800
         {$lookup: {from: "c", let: {a: "$a"}, pipeline: [{$match: {u: 3}}, {$set: {q: "$$a"}}], as: "j"}} | 600 | 0 | 1200
+        {$lookup: {from: "c", let: {a: "$a"}, pipeline: [{$match: {u: 3}}, {$limit: 5}, {$match: {$expr: {$lt: ["$$a", 1]}}}, {$set: {q: 1}}], as: "j"}} | 600 | 0 | 1200
         {$lookup: {from: "c", pipeline: [{$match: {u: 3}}], as: "j"}}, {$unwind: "$j"} | 1200 | 0 | 1200
         {$limit: 6}, {$lookup: {from: "c", localField: "u", foreignField: "u", pipeline: [{$limit: 1}], as: "j"}} | 6 | 0 | 30
         """);
