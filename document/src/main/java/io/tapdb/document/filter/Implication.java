@@ -79,6 +79,10 @@ public record Implication(boolean sameCollation, WorkMeter meter) {
           && Filters.describe(leaf).sameBytes(Filters.describe(premise))) {
         return true;
       }
+      // the normal form of a query has these parts in place of the list
+      if (leaf.byKindOfIndex().stream().anyMatch(part -> ofLeaf(premise, part))) {
+        return true;
+      }
     }
     Intervals passed = exactIntervals(premise, premise.path());
     return passed != null && enough(conclusion, premise.path()).cover(passed);

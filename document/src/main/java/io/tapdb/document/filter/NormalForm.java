@@ -35,6 +35,9 @@ public final class NormalForm {
   /** The copies of an {@code $elemMatch} for its branches may be so many times as long. */
   private static final int MAX_GROWTH = 4;
 
+  /** One that has become so many times as long by the copies inside it is not copied again. */
+  private static final int MAX_NESTED_GROWTH = 8;
+
   private NormalForm() {}
 
   /** The normal form; a filter that has it is returned itself. */
@@ -79,13 +82,9 @@ public final class NormalForm {
     if (test instanceof InList && test.argument().doc().isEmpty()) {
       return Always.of(leaf.isNegated());
     }
-    if (leaf.test() instanceof InList list && !leaf.isNegated()) {
-      List<Filter> parts = new ArrayList<>(0);
-      list.byKindOfIndex().forEach(each -> parts.add(leaf.withTest(each)));
-      return parts.isEmpty() ? leaf : new Or(parts, meter);
-    }
     if (leaf.elementFilter() == null) {
-      return leaf;
+      List<Filter> parts = leaf.byKindOfIndex();
+      return parts.isEmpty() ? leaf : new Or(parts, meter);
     }
     Filter inner = of(leaf.elementFilter(), meter);
     if (inner == Always.FALSE) {
@@ -93,7 +92,9 @@ public final class NormalForm {
     }
     meter.pass(leaf.argument().length());
     PathFilter normal = inner == leaf.elementFilter() ? leaf : leaf.withElements(inner);
-    Filter outside = branchesOutside(normal, meter);
+    boolean hasGrown =
+        normal.argument().length() > MAX_NESTED_GROWTH * (long) leaf.argument().length();
+    Filter outside = hasGrown ? null : branchesOutside(normal, meter);
     return outside == null ? normal : new And(List.of(normal, outside), meter);
   }
 

@@ -111,8 +111,13 @@ public final class PathFilter implements Filter {
     return new PathFilter(path, new ElemMatchObject(argument, ofElements, meter), false, meter);
   }
 
-  PathFilter withTest(ValueMatcher other) {
-    return new PathFilter(path, other, negated, meter);
+  /** The branches of a list whose values and patterns need different indexes; otherwise none. */
+  List<Filter> byKindOfIndex() {
+    return !negated && test instanceof InList list
+        ? list.byKindOfIndex().stream()
+            .<Filter>map(part -> new PathFilter(path, part, false, meter))
+            .toList()
+        : List.of();
   }
 
   PathFilter at(FieldPath other) {

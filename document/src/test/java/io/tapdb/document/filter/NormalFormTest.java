@@ -69,6 +69,13 @@ class NormalFormTest {
   }
 
   @Test
+  void theCopiesOfNestedElementFiltersDoNotMultiply() {
+    String nested = "{a: {$elemMatch: ".repeat(10) + "{$or: [{x: 1}, {y: 1}]}" + "}}".repeat(10);
+    Doc filter = doc(nested);
+    assertThat(Filters.describe(normal(filter)).length()).isLessThan(50 * filter.length());
+  }
+
+  @Test
   void theNormalFormMatchesWhatTheFilterMatches() {
     Seeds.forEach(
         1500,

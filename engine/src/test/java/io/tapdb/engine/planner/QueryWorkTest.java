@@ -154,6 +154,14 @@ class QueryWorkTest extends WorkFixture {
   }
 
   @Test
+  void aListOfStringsAndPatternsImpliesItselfInAPartialIndex() {
+    String list = "name: {$in: ['Name1', /^Name79/]}";
+    index("{at: 1}, collation: {locale: 'en'}, partialFilterExpression: {" + list + "}");
+    examines(
+        "{at: {$gt: 0}, " + list + "} | 12 | 12 | 12", request -> request.withCollation(ENGLISH));
+  }
+
+  @Test
   void emptyListsAndListsOfOneArmAreFoldedAway() {
     index("{at: 1}");
     examines(
