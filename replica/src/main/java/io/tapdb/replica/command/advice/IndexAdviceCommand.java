@@ -11,8 +11,8 @@ import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.link.report.MemberPoll;
 import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.sync.MemberPoll;
 import java.util.Set;
 
 /** Names the costliest query shapes of the set, and the indexes to create and to drop. */

@@ -12,6 +12,7 @@ import io.tapdb.replica.link.run.LinkStatus;
 import io.tapdb.replica.link.run.Links;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.sync.MemberPoll;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

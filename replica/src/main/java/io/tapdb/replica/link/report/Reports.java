@@ -10,6 +10,7 @@ import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.Workers;
+import io.tapdb.replica.sync.MemberPoll;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

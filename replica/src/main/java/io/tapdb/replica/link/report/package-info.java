@@ -2,7 +2,7 @@
 /**
  * What a set tells about its collections and links. {@link
  * io.tapdb.replica.link.report.MemberReport} is the view of one member, {@link
- * io.tapdb.replica.link.report.MemberPoll} asks the others, and {@link
+ * io.tapdb.replica.sync.MemberPoll} asks the others, and {@link
  * io.tapdb.replica.link.report.SetReport} merges their answers, of which {@link
  * io.tapdb.replica.link.report.LinkGraph} draws the links. {@link
  * io.tapdb.replica.link.report.LinkHealth} names the links that need attention, and {@link

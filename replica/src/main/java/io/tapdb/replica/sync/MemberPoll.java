@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.replica.link.report;
+package io.tapdb.replica.sync;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
