@@ -166,6 +166,16 @@ final class CoreState {
     return fitness.canLead();
   }
 
+  /** Whether it leads only while no fully fit member can. */
+  boolean isLastResort() {
+    return fitness.lastResort();
+  }
+
+  /** Whether it is a last resort, and a fully fit member could be elected instead. */
+  boolean givesWay() {
+    return isLastResort() && peers.hasFitCandidate();
+  }
+
   /** How often maintenance was started and not ended. */
   int maintenance() {
     return maintenance;
@@ -301,6 +311,14 @@ final class CoreState {
     MemberView.Contact contact =
         new MemberView.Contact(MemberView.NEVER, MemberView.NEVER, MemberView.NEVER, -1, 0, "");
     return new MemberView(
-        selfId(), true, state, log, contact, configVersion(), host(syncSourceId), electionTime);
+        selfId(),
+        true,
+        state,
+        log,
+        contact,
+        configVersion(),
+        host(syncSourceId),
+        electionTime,
+        isLastResort());
   }
 }

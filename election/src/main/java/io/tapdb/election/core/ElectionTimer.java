@@ -21,12 +21,23 @@ final class ElectionTimer {
     this.core = core;
   }
 
+  /**
+   * When to run. A last resort first lets the timeouts of the others expire, which may have begun a
+   * heartbeat later than its own.
+   */
   long due() {
-    return due;
+    boolean waits = due != Long.MAX_VALUE && retries == 0 && core.givesWay();
+    return waits ? due + headStart() : due;
+  }
+
+  private long headStart() {
+    long heartbeat =
+        Math.min(core.timeouts().heartbeatIntervalMillis(), core.electionTimeout() / 2);
+    return heartbeat + (long) offset() + STEP_MILLIS;
   }
 
   boolean isExpired() {
-    return core.now() >= due;
+    return core.now() >= due();
   }
 
   /** Restarts the full timeout. */
@@ -45,9 +56,9 @@ final class ElectionTimer {
 
   /**
    * Schedules the next attempt after an election that nobody won, without a full timeout. Among
-   * rival candidates, the one with the newest entries, and then with the highest priority, runs
-   * first. The delay doubles each time, as it may be impossible to win: an arbiter may vote against
-   * replacing a primary that only this member cannot reach.
+   * rival candidates, the one with the newest entries, then one that is fully fit, and then the one
+   * with the highest priority runs first. The delay doubles each time, as it may be impossible to
+   * win: an arbiter may vote against replacing a primary that only this member cannot reach.
    */
   void retrySoon(Set<Integer> rivals) {
     if (isExpired()) {
@@ -73,6 +84,9 @@ final class ElectionTimer {
     }
     OpTime theirs = peer.log().written().opTime();
     int order = theirs.compareTo(core.lastWritten());
+    if (order == 0) {
+      order = Boolean.compare(core.isLastResort(), peer.standing().lastResort());
+    }
     if (order == 0) {
       order = Double.compare(peer.member().priority(), core.self().priority());
     }

@@ -15,16 +15,40 @@ final class Handover {
   /** After this time the others will soon run by themselves. */
   private static final long WINDOW_MILLIS = 2000;
 
+  /**
+   * A last resort tries to make way once in so many election timeouts, as each try holds writes.
+   */
+  private static final int TIMEOUTS_PER_TRY = 3;
+
   private final CoreState core;
+  private final ElectionTimer timer;
   private final Set<Integer> refused = new HashSet<>();
   private int askedId = -1;
   private long until = Long.MIN_VALUE;
+  private boolean makesWay;
+  private long nextTry = Long.MIN_VALUE;
 
-  Handover(CoreState core) {
+  Handover(CoreState core, ElectionTimer timer) {
     this.core = core;
+    this.timer = timer;
   }
 
-  void begin() {
+  /**
+   * Whether this primary, as a last resort, tries now to make way for a fully fit member. If so,
+   * the members are asked afresh whether they would run.
+   */
+  boolean beginsToMakeWay() {
+    boolean due = core.isLastResort() && core.settings().handoff() && core.now() >= nextTry;
+    if (!due || !StepDownAttempt.isFitSuccessorNear(core)) {
+      return false;
+    }
+    nextTry = core.now() + TIMEOUTS_PER_TRY * core.electionTimeout();
+    core.peers.all().forEach(peer -> peer.heartbeat.makeDue());
+    return true;
+  }
+
+  void begin(StepDownAttempt.Cause cause) {
+    makesWay = cause == StepDownAttempt.Cause.MAKING_WAY;
     refused.clear();
     askedId = -1;
     until = core.now() + WINDOW_MILLIS;
@@ -47,13 +71,19 @@ final class Handover {
       until = Long.MIN_VALUE;
       return;
     }
-    for (int id : StepDownAttempt.successors(core)) {
-      if (!refused.contains(id)) {
+    for (Peer peer : StepDownAttempt.successors(core)) {
+      int id = peer.id();
+      if (!refused.contains(id) && (!makesWay || peer.isFitCandidate())) {
         askedId = id;
         core.out.log(LogEvent.HANDOFF, "memberId", id);
         core.out.add(new Effect.AskStepUp(id));
         return;
       }
+    }
+    if (makesWay) {
+      // nobody took the role that it gave up unasked, and writes come first
+      until = Long.MIN_VALUE;
+      timer.retrySoon(Set.of());
     }
   }
 }

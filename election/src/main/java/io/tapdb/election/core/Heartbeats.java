@@ -104,7 +104,8 @@ final class Heartbeats {
             core.election.primaryId(),
             leadership == null ? 0 : leadership.electionTime(),
             core.host(core.syncSourceId()),
-            electable);
+            electable,
+            core.isLastResort());
     boolean newer = core.config() != null && core.config().version().isNewerThan(known);
     return new HeartbeatReply(
         core.setName,

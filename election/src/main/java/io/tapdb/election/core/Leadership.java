@@ -4,6 +4,7 @@ package io.tapdb.election.core;
 import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.NextConfig;
 import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.core.StepDownAttempt.Cause;
 import io.tapdb.election.view.CoreView.LeaderPhase;
 import io.tapdb.oplog.OpTime;
 import java.util.Optional;
@@ -13,11 +14,6 @@ import java.util.Set;
 final class Leadership {
   /** How often it retries to install the configuration of its own term. */
   private static final long RECONFIGURE_MILLIS = 1000;
-
-  /** How long a damaged primary waits for a successor to catch up. */
-  private static final long DAMAGED_MILLIS = 2000;
-
-  private static final String DAMAGED = "its files are damaged";
 
   private final CoreState core;
   private final RoleTransitions roles;
@@ -52,8 +48,9 @@ final class Leadership {
     return phase == LeaderPhase.WRITABLE;
   }
 
+  /** Whether it has to step down already; an offer to make way yields to any other cause. */
   boolean isSteppingDown() {
-    return attempt != null;
+    return attempt != null && attempt.cause() != Cause.MAKING_WAY;
   }
 
   /** The timestamp of the first entry of its term, 0 before that. */
@@ -138,8 +135,10 @@ final class Leadership {
   }
 
   void beginStepDown(StepDownAttempt wanted) {
+    if (attempt == null) {
+      core.out.add(new Effect.HoldWrites(true));
+    }
     attempt = wanted;
-    core.out.add(new Effect.HoldWrites(true));
   }
 
   void settle() {
@@ -149,12 +148,14 @@ final class Leadership {
       return;
     }
     if (!core.canLead() && !isWritable()) {
-      roles.stepDown(DAMAGED);
+      roles.stepDown(Cause.DAMAGED.reason());
       return;
     }
-    if (!core.canLead() && attempt == null) {
-      beginStepDown(
-          new StepDownAttempt(Outbox.NOBODY, 0, core.now() + DAMAGED_MILLIS, true, false));
+    if (!core.canLead() && !isSteppingDown()) {
+      beginStepDown(StepDownAttempt.unasked(Cause.DAMAGED, core.now()));
+    }
+    if (attempt == null && isWritable() && roles.handover().beginsToMakeWay()) {
+      beginStepDown(StepDownAttempt.unasked(Cause.MAKING_WAY, core.now()));
     }
     if (attempt != null && settleAttempt()) {
       return;
@@ -171,16 +172,15 @@ final class Leadership {
   /** Whether this member has stepped down. */
   private boolean settleAttempt() {
     StepDownAttempt wanted = attempt;
-    boolean ready = StepDownAttempt.canHandOver(core);
+    boolean ready = wanted.isReady(core);
     boolean late = core.now() >= wanted.deadline();
     if (ready || (late && wanted.force())) {
       attempt = null;
       core.freezeUntil(later(core.now(), wanted.frozenMillis()));
-      String asked = wanted.leaving() ? "this member is shutting down" : "it was asked to";
-      roles.stepDown(wanted.token() == Outbox.NOBODY ? DAMAGED : asked);
+      roles.stepDown(wanted.cause().reason());
       core.out.confirm(wanted.token());
       if (core.settings().handoff()) {
-        roles.handover().begin();
+        roles.handover().begin(wanted.cause());
       }
       return true;
     }
@@ -225,7 +225,7 @@ final class Leadership {
   long wakeUp() {
     long due = majorityUntil();
     if (attempt != null) {
-      due = Math.min(due, attempt.deadline());
+      due = Math.min(due, attempt.wakeUp(core.now()));
     }
     if (phase == LeaderPhase.CATCH_UP) {
       due = Math.min(due, catchUp.wakeUp());
@@ -238,7 +238,7 @@ final class Leadership {
     if (phase == LeaderPhase.CATCH_UP) {
       tally.count("numCatchUpsFailedWithNewTerm");
     }
-    if (attempt != null && attempt.leaving()) {
+    if (attempt != null && attempt.cause() == Cause.LEAVING) {
       core.out.confirm(attempt.token());
     } else if (attempt != null) {
       core.out.refuse(

@@ -2,6 +2,7 @@
 package io.tapdb.election.core;
 
 import io.tapdb.election.core.CoreRefusal.Kind;
+import io.tapdb.election.core.StepDownAttempt.Cause;
 import io.tapdb.election.message.MemberState;
 import java.util.Optional;
 
@@ -28,7 +29,7 @@ final class OperatorRequests {
       roles.candidacy().tokens().add(event.token());
       return;
     }
-    Optional<String> refusal = eligibility.refusalNow();
+    Optional<String> refusal = eligibility.refusalNow().or(() -> needlessTakeover(event));
     if (refusal.isPresent()) {
       core.out.refuse(event.token(), Kind.COMMAND_FAILED, "Election failed: " + refusal.get());
       return;
@@ -36,6 +37,21 @@ final class OperatorRequests {
     roles.campaign(
         event.skipDryRun() ? ElectionReason.STEP_UP_AT_ONCE : ElectionReason.STEP_UP,
         event.token());
+  }
+
+  /**
+   * A last resort would only hand back. A request without a dry run is a handover, whose sender may
+   * still seem to be the primary here.
+   */
+  private Optional<String> needlessTakeover(Event.StepUpAsked event) {
+    boolean needless =
+        core.isLastResort()
+            && !event.skipDryRun()
+            && core.healthyPrimary().isPresent()
+            && !core.peers.get(core.election.primaryId()).standing().lastResort();
+    return needless
+        ? Optional.of("it is not fully fit, and the primary is; replSetHealth says why")
+        : Optional.empty();
   }
 
   void stepDown(Event.StepDownAsked event) {
@@ -56,7 +72,12 @@ final class OperatorRequests {
       long deadline = core.now() + event.catchUpSeconds() * MILLIS;
       leadership.beginStepDown(
           new StepDownAttempt(
-              event.token(), event.seconds() * MILLIS, deadline, event.force(), false));
+              Cause.ASKED,
+              event.token(),
+              event.seconds() * MILLIS,
+              core.now(),
+              deadline,
+              event.force()));
     }
   }
 
@@ -80,7 +101,8 @@ final class OperatorRequests {
       core.setShuttingDown(true);
       long deadline = core.now() + event.seconds() * MILLIS;
       leadership.beginStepDown(
-          new StepDownAttempt(event.token(), Long.MAX_VALUE, deadline, event.force(), true));
+          new StepDownAttempt(
+              Cause.LEAVING, event.token(), Long.MAX_VALUE, core.now(), deadline, event.force()));
     }
   }
 

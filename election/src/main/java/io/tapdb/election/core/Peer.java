@@ -82,6 +82,14 @@ final class Peer {
     return contact.upSince() != MemberView.NEVER;
   }
 
+  /** Whether it last said that it would run for election, and not just as a last resort. */
+  boolean isFitCandidate() {
+    return state() == MemberState.SECONDARY
+        && member.isElectable()
+        && standing.electable()
+        && !standing.lastResort();
+  }
+
   long seen() {
     return seen;
   }
@@ -155,6 +163,14 @@ final class Peer {
   MemberView view() {
     long electionTime = state() == MemberState.PRIMARY ? standing.electionTime() : 0;
     return new MemberView(
-        id(), false, state(), log, contact, config, standing.syncSource(), electionTime);
+        id(),
+        false,
+        state(),
+        log,
+        contact,
+        config,
+        standing.syncSource(),
+        electionTime,
+        standing.lastResort());
   }
 }

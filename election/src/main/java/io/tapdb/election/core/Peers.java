@@ -48,6 +48,11 @@ final class Peers {
     return byId.get(id);
   }
 
+  /** Whether one of them would run for election, and not just as a last resort. */
+  boolean hasFitCandidate() {
+    return byId.values().stream().anyMatch(Peer::isFitCandidate);
+  }
+
   /** How many other voters are up. */
   int votersUp() {
     int up = 0;

@@ -32,6 +32,9 @@ final class PrimaryDownEvidence {
 
   private static final long RETRY_MILLIS = 60;
 
+  /** How much later a last resort runs: time for a fully fit member to try twice. */
+  private static final long HEAD_START_MILLIS = 600;
+
   private final CoreState core;
   private int primaryId = -1;
   private long term = -1;
@@ -54,7 +57,10 @@ final class PrimaryDownEvidence {
 
   /** When to run, {@link Long#MAX_VALUE} for never. */
   long attemptAt() {
-    return isOpen() ? attemptAt : Long.MAX_VALUE;
+    if (!isOpen() || attemptAt == Long.MAX_VALUE) {
+      return Long.MAX_VALUE;
+    }
+    return core.givesWay() ? attemptAt + HEAD_START_MILLIS : attemptAt;
   }
 
   /**
@@ -102,12 +108,17 @@ final class PrimaryDownEvidence {
     }
   }
 
-  /** How many electable members have a higher priority or more entries. */
+  /**
+   * How many electable members, other than last resorts, have a higher priority or more entries.
+   */
   private long rank() {
     long rank = 0;
     for (Peer peer : core.peers.all()) {
       Member member = peer.member();
-      if (peer.id() != primaryId && member.isElectable() && peer.isUp()) {
+      if (peer.id() != primaryId
+          && member.isElectable()
+          && peer.isUp()
+          && !peer.standing().lastResort()) {
         OpTime written = peer.log().written().opTime();
         boolean ahead = written.isAfter(core.lastWritten());
         rank += ahead || member.priority() > core.self().priority() ? 1 : 0;

@@ -17,8 +17,8 @@ import java.util.OptionalInt;
  *   candidate   leader      a majority granted real votes: {@link #win}
  *   candidate   follower    a majority refused or did not answer in time, a newer term, a primary
  *                           of this term, or a rollback of the last entry: {@link #lose}
- *   leader      follower    a newer term, no contact with a majority, a request, or a
- *                           configuration that does not let it lead: {@link #stepDown}
+ *   leader      follower    a newer term, no contact with a majority, a request, a fitter
+ *                           member, or a configuration that does not let it lead: {@link #stepDown}
  * </pre>
  */
 final class RoleTransitions {
@@ -36,7 +36,7 @@ final class RoleTransitions {
     timer = timing.timer();
     evidence = timing.evidence();
     this.tally = tally;
-    handover = new Handover(core);
+    handover = new Handover(core, timer);
   }
 
   /** Null unless this member is a candidate. */

@@ -4,7 +4,12 @@ package io.tapdb.election.core;
 import io.tapdb.election.config.Member;
 import io.tapdb.oplog.OpTime;
 
-/** Schedules takeovers from a primary that is up: by priority, or because it lacks entries. */
+/**
+ * Schedules takeovers from a primary that is up: by priority, or because it lacks entries.
+ *
+ * <p>A last resort never takes over by priority. It replaces a primary that fails to fetch its
+ * entries only after twice the usual time, and only because that one takes no writes.
+ */
 final class Takeovers {
   private static final long NOT_PLANNED = Long.MAX_VALUE;
 
@@ -43,7 +48,7 @@ final class Takeovers {
       cancel();
       return;
     }
-    boolean priority = primary.member().priority() < core.self().priority();
+    boolean priority = !core.isLastResort() && primary.member().priority() < core.self().priority();
     boolean catchUp = isCatchingUpWithUs(primary);
     if (!priority && !catchUp) {
       cancel();
@@ -70,7 +75,7 @@ final class Takeovers {
     long delay =
         wanted == ElectionReason.PRIORITY_TAKEOVER
             ? (rank + 1L) * timeout + jitter
-            : core.timeouts().catchUpTakeoverDelayMillis();
+            : core.timeouts().catchUpTakeoverDelayMillis() * (core.isLastResort() ? 2L : 1L);
     due = core.now() + delay;
     core.out.log(
         LogEvent.TAKEOVER_PLANNED, "reason", reason, "primaryId", fromId, "inMillis", delay);

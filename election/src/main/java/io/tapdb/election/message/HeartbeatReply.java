@@ -72,6 +72,8 @@ public record HeartbeatReply(
    * @param electionTime as primary, the timestamp of its first entry; else 0
    * @param syncSource the address of its sync source, empty for none
    * @param electable whether it would run for election
+   * @param lastResort whether it leads only while no fully fit member can; versions before 0.9.0
+   *     neither send nor read this
    */
   public record Standing(
       MemberState state,
@@ -79,7 +81,19 @@ public record HeartbeatReply(
       int primaryId,
       long electionTime,
       String syncSource,
-      boolean electable) {}
+      boolean electable,
+      boolean lastResort) {
+    /** Of a member that is fully fit. */
+    public Standing(
+        MemberState state,
+        long term,
+        int primaryId,
+        long electionTime,
+        String syncSource,
+        boolean electable) {
+      this(state, term, primaryId, electionTime, syncSource, electable, false);
+    }
+  }
 
   /**
    * Reads a reply.
@@ -95,7 +109,8 @@ public record HeartbeatReply(
             fields.int32("primaryId", -1),
             fields.timestamp("electionTime"),
             fields.text("syncingTo", ""),
-            fields.bool("electable"));
+            fields.bool("electable"),
+            fields.bool("lastResort"));
     Optional<LogPositions> log =
         document.containsKey("writtenOpTime")
             ? Optional.of(
@@ -134,6 +149,9 @@ public record HeartbeatReply(
             .put("primaryId", standing.primaryId())
             .put("syncingTo", standing.syncSource())
             .put("electable", standing.electable());
+    if (standing.lastResort()) {
+      fields.put("lastResort", true);
+    }
     if (standing.electionTime() != 0) {
       fields.putTimestamp("electionTime", standing.electionTime());
     }

@@ -15,6 +15,7 @@ import io.tapdb.election.message.MemberState;
  *     not reported yet
  * @param syncSource the address of its sync source, empty for none
  * @param electionTime as primary, the timestamp of its first entry; else 0
+ * @param lastResort whether it leads only while no fully fit member can
  */
 public record MemberView(
     int id,
@@ -24,7 +25,21 @@ public record MemberView(
     Contact contact,
     ConfigVersion config,
     String syncSource,
-    long electionTime) {
+    long electionTime,
+    boolean lastResort) {
+
+  /** Of a member that is fully fit. */
+  public MemberView(
+      int id,
+      boolean self,
+      MemberState state,
+      LogPositions log,
+      Contact contact,
+      ConfigVersion config,
+      String syncSource,
+      long electionTime) {
+    this(id, self, state, log, contact, config, syncSource, electionTime, false);
+  }
 
   /** The time of something that has not happened. */
   public static final long NEVER = -1;
