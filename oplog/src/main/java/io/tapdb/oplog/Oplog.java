@@ -38,6 +38,9 @@ public final class Oplog implements Closeable {
   private volatile boolean stuck;
   private long marked;
 
+  /** Segments up to this number are damaged, and get as few further entries as possible. */
+  private long leftUpTo;
+
   private Oplog(LogDisk disk, OplogSettings settings, LogScan.Result found, Generation generation) {
     this.disk = disk;
     this.recoveryMessage = found.torn();
@@ -207,7 +210,8 @@ public final class Oplog implements Closeable {
     if (!opTime.isAfter(last)) {
       throw new IllegalStateException("entry " + opTime + " is not after " + last);
     }
-    if (RecordFormat.bytesFor(entry.length) > roomInSegment()) {
+    if (RecordFormat.bytesFor(entry.length) > roomInSegment()
+        || (segments.nextNumber() <= leftUpTo + 1 && space.hasSpare())) {
       roll(opTime);
     }
     Segment segment = segments.newest();
@@ -329,7 +333,31 @@ public final class Oplog implements Closeable {
       }
       segment = first().isAfter(opTime) || opTime.isAfter(last) ? null : segments.holding(opTime);
     }
-    return segment != null && segment.has(opTime, written);
+    return segment != null && segment.find(opTime, written) != null;
+  }
+
+  /** An entry that has been written, or null if the log does not have it. */
+  public byte[] entry(OpTime opTime) throws IOException {
+    Segment segment = segmentFor(opTime);
+    RecordReader found = segment == null ? null : segment.find(opTime, written);
+    return found == null ? null : found.payload();
+  }
+
+  /**
+   * Goes on in a later segment than a damaged one, as soon as there is an entry to append.
+   *
+   * @param file the name of the damaged segment
+   * @return the first entry after that segment; {@link OpTime#NULL} while there is none
+   */
+  public synchronized OpTime leave(String file) {
+    long number = SegmentHeader.number(file);
+    leftUpTo = Math.max(leftUpTo, Math.min(number, segments.nextNumber()));
+    return segments.firstAfter(number);
+  }
+
+  /** The name of the segment that entries are appended to. */
+  public synchronized String newestFile() {
+    return SegmentHeader.fileName(segments.nextNumber() - 1);
   }
 
   /** The newest entry of an earlier timestamp, or {@link OpTime#NULL}. */

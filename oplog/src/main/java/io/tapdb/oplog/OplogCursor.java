@@ -9,6 +9,7 @@ import java.io.IOException;
  */
 public final class OplogCursor {
   private final Oplog oplog;
+  private final OpTime start;
   private Segment segment;
   private RecordReader records;
   private long position;
@@ -17,6 +18,7 @@ public final class OplogCursor {
 
   OplogCursor(Oplog oplog, OpTime after) throws IOException {
     this.oplog = oplog;
+    this.start = after;
     this.opTime = after;
     open(oplog.segmentFor(after));
     if (segment != null) {
@@ -78,9 +80,7 @@ public final class OplogCursor {
     long offset = position - segment.base();
     if (!records.moveTo(offset, written - segment.base())) {
       records.invalidate();
-      if (!records.moveTo(offset, written - segment.base())) {
-        throw segment.damagedAt(offset);
-      }
+      segment.moveTo(records, offset, written - segment.base(), start);
     }
     opTime = records.frame().opTime();
     position = segment.base() + records.next();

@@ -2,6 +2,7 @@
 package io.tapdb.oplog;
 
 import java.io.IOException;
+import java.util.function.Predicate;
 
 /** One file of an open log. */
 final class Segment {
@@ -68,21 +69,21 @@ final class Segment {
   }
 
   /**
-   * Whether the segment has exactly that entry.
+   * A reader at exactly that entry, or null if the segment does not have it.
    *
    * @param written position after the last record that has been written
    */
-  boolean has(OpTime opTime, long written) throws IOException {
+  RecordReader find(OpTime opTime, long written) throws IOException {
     RecordReader records = new RecordReader(file);
     long offset = floor(opTime) - base();
     long limit = Math.min(written, end) - base();
-    while (moveTo(records, offset, limit) && !records.frame().opTime().isAfter(opTime)) {
+    while (moveTo(records, offset, limit, opTime) && !records.frame().opTime().isAfter(opTime)) {
       if (records.frame().opTime().equals(opTime)) {
-        return true;
+        return records;
       }
       offset = records.next();
     }
-    return false;
+    return null;
   }
 
   /**
@@ -99,7 +100,8 @@ final class Segment {
     RecordReader records = new RecordReader(file);
     long offset = floor(mark) - base();
     long limit = Math.min(written, end) - base();
-    while (moveTo(records, offset, limit)
+    while (moveTo(
+            records, offset, limit, next -> Long.compareUnsigned(next.timestamp(), timestamp) < 0)
         && Long.compareUnsigned(records.frame().opTime().timestamp(), timestamp) < 0) {
       found = records.frame().opTime();
       offset = records.next();
@@ -131,7 +133,7 @@ final class Segment {
   End endAfter(OpTime last) throws IOException {
     RecordReader records = new RecordReader(file);
     End found = new End(floor(last), 0);
-    while (moveTo(records, found.position() - base(), end - base())
+    while (moveTo(records, found.position() - base(), end - base(), last)
         && !records.frame().opTime().isAfter(last)) {
       found = new End(base() + records.next(), records.checksum());
     }
@@ -178,15 +180,27 @@ final class Segment {
     return read;
   }
 
-  /** Whether there is a record at that offset. Damage must not look like the end of the log. */
-  private boolean moveTo(RecordReader records, long offset, long limit) throws IOException {
-    if (offset < limit && !records.moveTo(offset, limit)) {
+  /** Moves to the record at that offset, on the way to an entry. */
+  boolean moveTo(RecordReader records, long offset, long limit, OpTime goal) throws IOException {
+    return moveTo(records, offset, limit, next -> !next.isAfter(goal));
+  }
+
+  /**
+   * Whether there is a record at that offset. Damage must not look like the end of the log; it is
+   * passed over only if the reader has no use for anything before the next record.
+   */
+  private boolean moveTo(RecordReader records, long offset, long limit, Predicate<OpTime> isEarly)
+      throws IOException {
+    if (offset < limit
+        && !records.moveTo(offset, limit)
+        && (records.nextAfter(OpTime.NULL, offset, limit) < 0
+            || !isEarly.test(records.frame().opTime()))) {
       throw damagedAt(offset);
     }
     return offset < limit;
   }
 
-  OplogDamagedException damagedAt(long offset) {
+  private OplogDamagedException damagedAt(long offset) {
     String name = SegmentHeader.fileName(header.number());
     return new OplogDamagedException(
         name, "segment " + name + " of the oplog cannot be read at byte " + offset);

@@ -78,6 +78,16 @@ final class Segments {
         new Segment(header, file, header.base() + SegmentHeader.BYTES, new SparseIndex()));
   }
 
+  /** The first entry of the segments after that number, or {@link OpTime#NULL}. */
+  OpTime firstAfter(long number) {
+    return oldestFirst.stream()
+        .map(Segment::header)
+        .filter(header -> header.number() > number)
+        .map(SegmentHeader::first)
+        .findFirst()
+        .orElse(OpTime.NULL);
+  }
+
   long bytes() {
     return oldestFirst.stream().mapToLong(segment -> segment.file().size()).sum();
   }

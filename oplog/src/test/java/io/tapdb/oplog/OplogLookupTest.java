@@ -2,6 +2,7 @@
 package io.tapdb.oplog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -38,6 +39,37 @@ class OplogLookupTest {
           .isEqualTo(before < first ? OpTime.NULL : Entries.at(2 * before));
     }
     assertThat(oplog.has(OpTime.NULL)).isFalse();
+  }
+
+  @Test
+  void anOpenLogFailsOnlyTheReadersThatNeedADamagedEntry() throws IOException {
+    try (Oplog oplog = open()) {
+      for (long number = 0; number < 5; number++) {
+        Entries.append(oplog, number);
+      }
+      oplog.commit();
+      byte[] third = oplog.entry(Entries.at(2));
+      String file = oplog.newestFile();
+      int inFirst = SegmentHeader.BYTES + RecordFormat.HEADER_BYTES;
+      disk.damage(file, inFirst, (byte) ~disk.content(file)[inFirst]);
+
+      assertThatThrownBy(() -> oplog.has(Entries.at(0))).isInstanceOf(OplogDamagedException.class);
+      assertThatThrownBy(() -> oplog.after(OpTime.NULL).next())
+          .isInstanceOf(OplogDamagedException.class);
+      assertThat(oplog.entry(Entries.at(2))).isNotNull().isEqualTo(third);
+      assertThat(oplog.before(Entries.at(2).timestamp())).isEqualTo(Entries.at(1));
+      OplogCursor cursor = oplog.after(Entries.at(1));
+      assertThat(cursor.next()).isTrue();
+      assertThat(cursor.entry()).isEqualTo(third);
+
+      assertThat(oplog.leave(file)).isEqualTo(OpTime.NULL);
+      oplog.space().prepareSpare();
+      Entries.append(oplog, 5);
+      oplog.space().prepareSpare();
+      Entries.append(oplog, 6);
+      assertThat(oplog.leave(file)).isEqualTo(Entries.at(5));
+      assertThat(oplog.allSegments()).hasSize(2);
+    }
   }
 
   @Test
