@@ -100,6 +100,11 @@ public final class EngineMaintenance {
     local.lane().runBetweenWrites(localJournal::flushDeferred);
   }
 
+  /** The same for a flush that also has to pass the entries that changed nothing. */
+  public void sealThroughPublished() {
+    replicated.lane().runBetweenWrites(replicated.store()::sealThroughPublished);
+  }
+
   /**
    * Seals the active memtable and reports its last entry: once that is flushed, the stable store
    * contains everything written so far.

@@ -306,6 +306,18 @@ public final class VersionStore implements AutoCloseable {
     }
   }
 
+  /**
+   * Like {@link #seal}, so that the flush reaches the newest entry even if that has changed
+   * nothing.
+   */
+  public void sealThroughPublished() {
+    if (published.isAfter(lastPut)) {
+      // a layer has to hold something, and no session has this key
+      put(Tables.SESSIONS, new byte[1], published, null);
+    }
+    seal();
+  }
+
   /** Seals the active memtable between two entries, so that it can be flushed; lane only. */
   public synchronized void seal() {
     if (active.tables().isEmpty()) {
