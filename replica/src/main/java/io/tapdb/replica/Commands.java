@@ -404,7 +404,7 @@ public final class Commands {
         new ConfigureFailPointCommand(node.parameters(), node.failPoints()),
         new ProfileCommand(data, node.parameters(), slow),
         new ReplSetResizeOplogCommand(data, node.log(), acknowledgement),
-        new ReplSetHasEntriesCommand(data, member));
+        new ReplSetHasEntriesCommand(node));
   }
 
   private List<Command> set() {
@@ -419,7 +419,7 @@ public final class Commands {
         new ReplSetFreezeCommand(member),
         new ReplSetMaintenanceCommand(member),
         new ReplSetSyncFromCommand(member),
-        new ResyncCommand(member, writeLock),
+        new ResyncCommand(member, writeLock, data.condition()),
         new ReplSetGetRbidCommand(member),
         new ReplSetTestEgressCommand(member),
         new ReplSetAbortPrimaryCatchUpCommand(member),

@@ -283,7 +283,8 @@ final class NodeAssembly {
             this::rollbackId,
             initialSync::isNeeded,
             new Rollback(recourse),
-            initialSync));
+            initialSync,
+            rules.fitness()));
   }
 
   /** Ends requests and cursors that use the data. */

@@ -6,6 +6,7 @@ import io.tapdb.election.forming.FoundingRule;
 import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.replica.changestream.StreamRules;
+import io.tapdb.replica.fitness.FitnessRule;
 import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.replica.sync.CommitRule;
 import io.tapdb.replica.sync.CopyRule;
@@ -22,6 +23,7 @@ import io.tapdb.replica.sync.CopyRule;
  * @param links what makes a link apply each change once
  * @param founding when a new set may be founded
  * @param copies what keeps damage from travelling
+ * @param fitness what keeps healing from doing harm
  */
 public record SafetyRules(
     VotingRule voting,
@@ -31,7 +33,8 @@ public record SafetyRules(
     FeedRules feeds,
     LinkRules links,
     FoundingRule founding,
-    CopyRule copies) {
+    CopyRule copies,
+    FitnessRule fitness) {
   public static final SafetyRules SOUND =
       new SafetyRules(
           VotingRule.RULES,
@@ -41,45 +44,59 @@ public record SafetyRules(
           FeedRules.SOUND,
           LinkRules.SOUND,
           FoundingRule.SOUND,
-          CopyRule.SOUND);
+          CopyRule.SOUND,
+          FitnessRule.SOUND);
 
   /** Returns these rules with another way to vote. */
   public SafetyRules with(VotingRule other) {
-    return new SafetyRules(other, commit, transactions, streams, feeds, links, founding, copies);
+    return new SafetyRules(
+        other, commit, transactions, streams, feeds, links, founding, copies, fitness);
   }
 
   /** Returns these rules with another way to commit entries. */
   public SafetyRules with(CommitRule other) {
-    return new SafetyRules(voting, other, transactions, streams, feeds, links, founding, copies);
+    return new SafetyRules(
+        voting, other, transactions, streams, feeds, links, founding, copies, fitness);
   }
 
   /** Returns these rules with others for transactions. */
   public SafetyRules with(TransactionRules other) {
-    return new SafetyRules(voting, commit, other, streams, feeds, links, founding, copies);
+    return new SafetyRules(voting, commit, other, streams, feeds, links, founding, copies, fitness);
   }
 
   /** Returns these rules with others for change streams. */
   public SafetyRules with(StreamRules other) {
-    return new SafetyRules(voting, commit, transactions, other, feeds, links, founding, copies);
+    return new SafetyRules(
+        voting, commit, transactions, other, feeds, links, founding, copies, fitness);
   }
 
   /** Returns these rules with others for feeds. */
   public SafetyRules with(FeedRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, other, links, founding, copies);
+    return new SafetyRules(
+        voting, commit, transactions, streams, other, links, founding, copies, fitness);
   }
 
   /** Returns these rules with others for the targets of links. */
   public SafetyRules with(LinkRules other) {
-    return new SafetyRules(voting, commit, transactions, streams, feeds, other, founding, copies);
+    return new SafetyRules(
+        voting, commit, transactions, streams, feeds, other, founding, copies, fitness);
   }
 
   /** Returns these rules with another one for founding a set. */
   public SafetyRules withFounding(FoundingRule other) {
-    return new SafetyRules(voting, commit, transactions, streams, feeds, links, other, copies);
+    return new SafetyRules(
+        voting, commit, transactions, streams, feeds, links, other, copies, fitness);
   }
 
   /** Returns these rules with another one for copies. */
   public SafetyRules with(CopyRule other) {
-    return new SafetyRules(voting, commit, transactions, streams, feeds, links, founding, other);
+    return new SafetyRules(
+        voting, commit, transactions, streams, feeds, links, founding, other, fitness);
+  }
+
+  /** Returns these rules with another one for damaged members. */
+  public SafetyRules withFitness(FitnessRule other) {
+    return new SafetyRules(
+        voting, commit, transactions, streams, feeds, links, founding, copies, other);
   }
 }

@@ -16,7 +16,7 @@ import io.tapdb.replica.command.admin.TransactionStatus;
 import io.tapdb.replica.command.link.CollectionLinks;
 import io.tapdb.replica.command.replset.SetFacts;
 import io.tapdb.replica.concern.ConcernWaiters;
-import io.tapdb.replica.data.Condition;
+import io.tapdb.replica.fitness.HealingState;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.RequestHooks;
@@ -101,7 +101,7 @@ final class StatusSections {
   private static void damage(NodeContext node, DocWriter into) {
     node.data().damage().status(into);
     boolean isSound = node.data().damage().all().isEmpty();
-    into.put("healing", (isSound ? Condition.Healing.NONE : node.healing()).toString())
+    into.put("healing", (isSound ? HealingState.NONE : node.healing()).step().toString())
         .put("healings", node.data().condition().healings().get());
   }
 

@@ -207,10 +207,14 @@ class DamageRoundsTest {
 
   /** Whether a whole scrub finds nothing. */
   private boolean isSound(int member) {
-    if (!serves(member)) {
-      return false;
-    }
     try {
+      if ("notNeeded".equals(status(member, "damage").getString("healing"))) {
+        // such a file stays until the oplog drops it, or an operator does
+        set.admin(member, new Document("resync", 1));
+      }
+      if (!serves(member)) {
+        return false;
+      }
       set.admin(member, new Document("scrub", 1));
     } catch (TapException reopening) {
       return false;

@@ -64,12 +64,11 @@ final class CommittedLog {
     if (entry.equals(OpTime.NULL)) {
       return node.clock().millis();
     }
-    Oplog log = node.oplog();
-    OplogCursor cursor = log.after(log.before(entry.timestamp()));
-    if (!cursor.next() || !cursor.opTime().equals(entry)) {
+    byte[] written = node.oplog().entry(entry);
+    if (written == null) {
       throw lost(entry);
     }
-    return LogBatch.wallMillis(cursor.entry());
+    return LogBatch.wallMillis(written);
   }
 
   /**

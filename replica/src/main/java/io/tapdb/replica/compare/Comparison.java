@@ -66,6 +66,11 @@ public final class Comparison {
   private void adopt(Results newer) {
     results = newer;
     node.data().condition().odd(newer.suspects());
+    node.member()
+        .view()
+        .self()
+        .map(self -> self.host().toString())
+        .ifPresent(host -> node.data().lineage().confirmIf(copy -> newer.confirms(host, copy)));
   }
 
   public synchronized void stop() {
@@ -121,7 +126,7 @@ public final class Comparison {
             LOG_BEGUN,
             "Comparing the data of the members",
             new DocWriter().put("resumed", from.newest().number() == results.newest().number()));
-    results = from.changedIn(view.term());
+    adopt(from.changedIn(view.term()));
     walk = new Walk(node, this, results, view.term());
     walk.stepIn(1);
     publish();

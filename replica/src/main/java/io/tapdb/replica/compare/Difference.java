@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -67,7 +66,7 @@ record Difference(Table table, String namespace, long recordId, Value id, Sides 
     sums.forEach(
         (recordId, byHost) -> {
           if (byHost.size() < lists.size() || Set.copyOf(byHost.values()).size() > 1) {
-            Sides sides = sides(byHost, new TreeSet<>(lists.keySet()), majority);
+            Sides sides = sides(byHost, lists, majority);
             Value id = idOf(recordId, sides, lists);
             boolean isCollection = table.equals(Table.COLLECTIONS) && id.isString();
             found.add(
@@ -79,17 +78,37 @@ record Difference(Table table, String namespace, long recordId, Value id, Sides 
     return found;
   }
 
-  private static Sides sides(Map<String, Long> sums, Set<String> hosts, int majority) {
-    List<String> all = List.copyOf(hosts);
+  private static Sides sides(Map<String, Long> sums, Map<String, Reading> lists, int majority) {
+    List<String> all = lists.keySet().stream().sorted().toList();
     List<String> lacking = all.stream().filter(host -> !sums.containsKey(host)).toList();
     for (String host : all) {
       List<String> same =
           all.stream().filter(each -> Objects.equals(sums.get(each), sums.get(host))).toList();
-      if (same.size() >= majority) {
+      if (witnesses(same, lists) >= majority) {
         return new Sides(all.stream().filter(each -> !same.contains(each)).toList(), same, lacking);
       }
     }
     return new Sides(List.of(), all, lacking);
+  }
+
+  /** How many of these equal members are independent: a copy counts as one with its source. */
+  private static long witnesses(List<String> equal, Map<String, Reading> lists) {
+    return equal.stream()
+        .map(
+            host -> {
+              List<String> line = new ArrayList<>();
+              for (String at = host;
+                  !at.isEmpty() && !line.contains(at);
+                  at = equal.contains(at) ? lists.get(at).copiedFrom() : "") {
+                line.add(at);
+              }
+              String last = line.getLast();
+              // members that have copied each other in turn have no first one
+              boolean isRing = equal.contains(last) && !lists.get(last).copiedFrom().isEmpty();
+              return isRing ? "" : last;
+            })
+        .distinct()
+        .count();
   }
 
   /** An odd member may have it wrong, so it is asked last. */

@@ -47,7 +47,9 @@ record OwnData(NodeContext node) {
       try (ReadView state = node.engine().states().at(request.at().timestamp())) {
         return state == null
             ? Reading.refused("it no longer had the state that the primary had read")
-            : RangeReader.read(state, request, operation).taking(node.clock().nanos() - start);
+            : RangeReader.read(state, request, operation)
+                .taking(node.clock().nanos() - start)
+                .ofCopyFrom(node.data().lineage().source());
       }
     } catch (IOException | DamagedDataException unreadable) {
       // a pass that ended the node would go on with the next primary, which may have the same

@@ -13,8 +13,9 @@ import java.util.List;
  * @param end the key before which it has stopped early, or null
  * @param rows its entries, if it was asked to list them
  * @param nanos how long it has taken
+ * @param copiedFrom the member whose faults it may have inherited; empty if there is none
  */
-record Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos) {
+record Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos, String copiedFrom) {
   /** The one refusal that is worth asking again. */
   static final String BEHIND = "it lags";
 
@@ -32,6 +33,10 @@ record Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos) 
    */
   record Row(long recordId, long checksum, Value id) {}
 
+  Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos) {
+    this(refusal, sum, end, rows, nanos, "");
+  }
+
   static Reading refused(String why) {
     String shown = why.substring(0, Math.min(why.length(), MAX_REFUSAL_CHARS));
     return new Reading(shown, NOTHING.sum(), null, List.of(), 0);
@@ -42,7 +47,11 @@ record Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos) 
   }
 
   Reading taking(long time) {
-    return new Reading(refusal, sum, end, rows, time);
+    return new Reading(refusal, sum, end, rows, time, copiedFrom);
+  }
+
+  Reading ofCopyFrom(String source) {
+    return new Reading(refusal, sum, end, rows, nanos, source);
   }
 
   DocWriter reply() {
@@ -54,6 +63,7 @@ record Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos) 
             .put("bytes", sum.bytes())
             .put("end", Message.binary(end))
             .put("nanos", nanos)
+            .put("copiedFrom", copiedFrom)
             .openArray("rows");
     for (Row row : rows) {
       reply.addOpen().put("r", row.recordId()).put("c", row.checksum()).put("id", row.id()).close();
@@ -68,6 +78,7 @@ record Reading(String refusal, Sum sum, byte[] end, List<Row> rows, long nanos) 
         new Sum(from.number("checksum"), from.number("entries"), from.number("bytes")),
         from.bytes("end"),
         from.parts("rows", row -> new Row(row.number("r"), row.number("c"), row.doc().get("id"))),
-        from.number("nanos"));
+        from.number("nanos"),
+        from.has("copiedFrom") ? from.text("copiedFrom") : "");
   }
 }

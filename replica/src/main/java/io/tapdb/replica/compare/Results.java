@@ -4,6 +4,7 @@ package io.tapdb.replica.compare;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.Catalog;
+import io.tapdb.replica.data.Lineage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,17 @@ record Results(Stamp stamp, Pass newest, Pass complete, long ended, List<Differe
         .flatMap(each -> each.sides().suspects().stream())
         .distinct()
         .toList();
+  }
+
+  /**
+   * Whether a copy counts as a witness of its own: a later pass has compared that member and found
+   * no difference. The members with which a set begins count in its first pass already.
+   */
+  boolean confirms(String host, Lineage.Copy copy) {
+    return (copy.isFirst() && newest.number() == 1 && newest.begun() >= copy.millis())
+        || (complete.begun() >= copy.millis()
+            && differences.isEmpty()
+            && complete.gaps().stream().noneMatch(gap -> gap.host().equals(host)));
   }
 
   Results begunAt(long millis) {

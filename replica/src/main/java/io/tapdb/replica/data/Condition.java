@@ -2,56 +2,22 @@
 package io.tapdb.replica.data;
 
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.Verdict;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What damage has made of a node's data, and how far their healing is. Thread-safe. */
 public final class Condition {
-  /** What a node does about damage that it knows of. */
-  public enum Healing {
-    NONE("none", "it asks the other members"),
-    NO_SOURCE(
-        "noSource",
-        "no sound member is in reach, so its files stay as they are; start a sound member, or"
-            + " restore a backup"),
-    UNKNOWN_PROMISES(
-        "unknownPromises",
-        "its oplog is lost, and it waits for a primary or for all other voters, who know what it"
-            + " has acknowledged; start them, or force a configuration, which may lose writes"),
-    COPYING("copying", "it copies the data of a sound member"),
-    TOO_OFTEN(
-        "tooOften",
-        "it has healed as often in 24 hours as maxHealingsPerDay allows, and stays out of service;"
-            + " replace its disk, or raise that parameter"),
-    OFF("off", "it does not heal, because maxHealingsPerDay is 0");
-
-    private final String shown;
-    private final String explanation;
-
-    Healing(String shown, String explanation) {
-      this.shown = shown;
-      this.explanation = explanation;
-    }
-
-    /** What happens next, or what an operator has to do. */
-    public String explanation() {
-      return explanation;
-    }
-
-    @Override
-    public String toString() {
-      return shown;
-    }
-  }
-
   private final AtomicLong healings = new AtomicLong();
   private volatile Set<Damage.Kind> lost = Set.of();
   private volatile boolean frozen;
   private volatile boolean readable;
   private volatile boolean openedInPart;
   private volatile OpTime promised = OpTime.NULL;
-  private volatile Healing healing = Healing.NONE;
+  private volatile Verdict verdict = Verdict.FIT;
+  private volatile OptionalLong readerFailedNanos = OptionalLong.empty();
   private volatile List<String> odd = List.of();
 
   void opened(Set<Damage.Kind> without, boolean inPart, boolean hasData, boolean hasMetDamage) {
@@ -113,15 +79,25 @@ public final class Condition {
     }
   }
 
-  public Healing healing() {
-    return healing;
+  /** What this member has last decided about its fitness. */
+  public Verdict verdict() {
+    return verdict;
   }
 
-  public void healing(Healing now) {
-    healing = now;
+  public void verdict(Verdict now) {
+    verdict = now;
   }
 
-  /** The members that comparisons have found to differ, and which are therefore poor sources. */
+  /** When a request last failed at damaged entries of the oplog. */
+  public OptionalLong readerFailedNanos() {
+    return readerFailedNanos;
+  }
+
+  public void readerFailed(long nanos) {
+    readerFailedNanos = OptionalLong.of(nanos);
+  }
+
+  /** The members that comparisons have found to differ, and which healing never copies. */
   public List<String> odd() {
     return odd;
   }

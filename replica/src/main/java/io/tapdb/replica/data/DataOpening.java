@@ -128,7 +128,14 @@ final class DataOpening {
     for (String file : oplog.passedDamage()) {
       lasting
           .damage()
-          .found(Damage.Kind.OPLOG, file, Damage.Notice.START, "old entries cannot be read");
+          .found(
+              new Damage(
+                  Damage.Kind.OPLOG,
+                  file,
+                  Damage.Notice.START,
+                  "old entries cannot be read",
+                  ports.clock().millis(),
+                  new Damage.Entries(OpTime.NULL, flushed)));
     }
     if (!oplog.passedDamage().isEmpty()) {
       lasting.damage().forgetDropped(ports.oplogDisk());

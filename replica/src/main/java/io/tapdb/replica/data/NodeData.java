@@ -48,6 +48,7 @@ public final class NodeData {
   private final MemberFiles files;
   private final DirectoryId directoryId;
   private final ScrubRecord scrubs;
+  private final Lineage lineage;
   private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
@@ -85,6 +86,7 @@ public final class NodeData {
     this.damage = new DamageRecord(ports.log(), ports.clock());
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     this.scrubs = new ScrubRecord(ports);
+    this.lineage = new Lineage(ports);
     long heap = settings.heapBytes();
     this.engineSettings =
         EngineSettings.ofHeap(
@@ -287,6 +289,11 @@ public final class NodeData {
         : engine().stableStore().beginImport();
   }
 
+  /** The size of a copy of the stable store. */
+  public long storeBytes() {
+    return ports.stores().storeBytes();
+  }
+
   /** The size of the heap. */
   public long heapBytes() {
     return settings.heapBytes();
@@ -295,6 +302,10 @@ public final class NodeData {
   /** How far the search for damage has come. */
   public ScrubRecord scrubs() {
     return scrubs;
+  }
+
+  public Lineage lineage() {
+    return lineage;
   }
 
   public DirectoryId directoryId() {
@@ -431,10 +442,12 @@ public final class NodeData {
     condition.promise(what.promised());
     Change all =
         log -> {
-          // they may be what is wrong, and would pass for those of a copy with the same optime
-          memory.forget();
-          for (String index : search.files().names()) {
-            search.files().delete(index);
+          if (what.store()) {
+            // they may be what is wrong, and would pass for those of a copy with the same optime
+            memory.forget();
+            for (String index : search.files().names()) {
+              search.files().delete(index);
+            }
           }
           what.make(ports, settings, damage, log, change);
         };

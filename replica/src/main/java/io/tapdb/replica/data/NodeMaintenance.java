@@ -53,6 +53,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final DiskStall stall;
   private final OnDamage onDamage;
   private final LogDisk disk;
+  private final DamagedEntries damagedEntries;
   private volatile boolean frozen;
   private volatile boolean keepsFiles;
   private final AtomicReference<ImageLimits> imageLimits = new AtomicReference<>();
@@ -98,6 +99,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     this.onFault = ports.onFault();
     this.volatileStore = volatileStore;
     this.watermark = new OplogSizeWarning(log);
+    this.damagedEntries = new DamagedEntries(engine, oplog, onDamage.known());
     this.stall = new DiskStall(engine, oplog, clock);
   }
 
@@ -134,6 +136,11 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   /** Tells whether the disk keeps writes waiting. */
   public DiskStall stall() {
     return stall;
+  }
+
+  /** Tells how far damage of the oplog reaches. */
+  public DamagedEntries damagedEntries() {
+    return damagedEntries;
   }
 
   /** The number of oplog segments dropped since the start. */
@@ -185,6 +192,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       worked = engine.maintenance().dropHistory();
     }
     reportShortage();
+    damagedEntries.flushPast();
     // even without a spare segment, flushing may allow old ones to be dropped
     try {
       worked |= flush(nowMillis);

@@ -11,12 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What gives way to a copy that has arrived, besides the stable store.
+ * What gives way to the data of another member.
  *
+ * @param store whether the stable store is given up
  * @param log whether the oplog is given up, whatever it holds
  * @param promised the newest entry that this member may have acknowledged, and no longer has then
  */
-public record Replacement(boolean log, OpTime promised) {
+public record Replacement(boolean store, boolean log, OpTime promised) {
   /** Sets the damaged files aside and makes the change, while the data are closed. */
   void make(
       NodePorts ports,
@@ -51,7 +52,9 @@ public record Replacement(boolean log, OpTime promised) {
   }
 
   private boolean mends(Damage damage) {
-    return damage.kind() == Damage.Kind.OPLOG ? log : damage.kind() != Damage.Kind.MEMBER_FILE;
+    return damage.kind() == Damage.Kind.OPLOG
+        ? log
+        : store && damage.kind() != Damage.Kind.MEMBER_FILE;
   }
 
   private static String directory(Damage.Kind kind) {

@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.health;
 
+import io.tapdb.document.Printable;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.replica.data.Condition;
+import io.tapdb.document.bson.Value;
 import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.fitness.HealingState;
+import io.tapdb.replica.sync.MemberPoll;
 import java.util.List;
 import java.util.Optional;
 
 /** Reports the damage that a member has found in its own files. */
 public final class DamageFinding {
+  private static final String FIELD = "damage";
+
   private DamageFinding() {}
 
   /**
@@ -16,22 +22,58 @@ public final class DamageFinding {
    *
    * @param host the member; empty if the node is in no set
    */
-  public static Optional<Finding> of(String host, List<Damage> found, Condition.Healing healing) {
+  public static Optional<Finding> of(String host, List<Damage> found, HealingState healing) {
     if (found.isEmpty()) {
       return Optional.empty();
     }
     DocWriter facts =
-        new DocWriter().put("host", host).put("healing", healing.toString()).openArray("files");
+        new DocWriter()
+            .put("host", host)
+            .put("healing", healing.step().toString())
+            .openArray("files");
     found.forEach(each -> facts.addOpen().copyAll(each.describe().build()).close());
     Damage first = found.getFirst();
     String text =
         (first.file().isEmpty() ? "a file" : "the file " + first.file())
-            + " of this member is damaged ("
+            + " of "
+            + (host.isEmpty() ? "this member" : host)
+            + " is damaged ("
             + first.reason()
             + ")"
             + (found.size() > 1 ? ", and " + (found.size() - 1) + " more" : "")
             + "; "
             + healing.explanation();
     return Optional.of(new Finding("filesDamaged", text, facts.close().build()));
+  }
+
+  /** Whether such a finding is only a warning, because all data are intact. */
+  public static boolean isHarmless(Finding finding) {
+    return finding
+        .numbers()
+        .get("healing")
+        .sameBytes(Value.of(HealingState.Step.NOT_NEEDED.toString()));
+  }
+
+  /** Adds the finding of this member to its reply to a survey. */
+  public static void write(Finding finding, DocWriter reply) {
+    finding.write(reply.openArray(FIELD));
+    reply.close();
+  }
+
+  /** The finding in the reply of another member, with a remedy that names that member. */
+  public static List<Finding> in(MemberPoll.Answer answer) {
+    Value listed = answer.reply() == null ? Value.MISSING : answer.reply().get(FIELD);
+    String host = Printable.name(answer.host());
+    return (listed.isArray() ? listed.doc() : Doc.EMPTY)
+        .documents().stream()
+            .map(Finding::read)
+            .map(
+                each ->
+                    new Finding(
+                        each.problem(),
+                        each.text(),
+                        each.numbers(),
+                        each.command().replace("this member", host)))
+            .toList();
   }
 }

@@ -106,7 +106,7 @@ public final class Diagnosis {
               + up
               + " of the voting members are reachable from here; unreachable: "
               + String.join(", ", silent)
-              + ". If they are lost for good, force a configuration without them, which loses the"
+              + ". Start them. If they are lost for good, force a configuration without them, which loses the"
               + " writes that only they had: rs.reconfig(cfg, {force: true})",
           numbers.putTexts("hosts", silent));
       return;

@@ -12,6 +12,7 @@ import io.tapdb.election.message.HeartbeatRequest;
 import io.tapdb.election.message.NodeReport;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
+import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.level.ReportedLevels;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
@@ -19,7 +20,6 @@ import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.RecoveryHistory;
-import io.tapdb.replica.sync.ResyncSource;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 

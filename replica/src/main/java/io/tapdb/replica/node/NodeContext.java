@@ -7,8 +7,11 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
-import io.tapdb.replica.data.Condition;
+import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.Fitness;
+import io.tapdb.replica.fitness.HealingState;
+import io.tapdb.replica.fitness.Situation;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.WritePath;
 import io.tapdb.replica.member.Membership;
@@ -107,8 +110,16 @@ public record NodeContext(
   }
 
   /** What this node does about the damage that it knows of. */
-  public Condition.Healing healing() {
-    return hasOtherMembers() ? data.condition().healing() : Condition.Healing.NO_SOURCE;
+  public HealingState healing() {
+    if (hasOtherMembers()) {
+      return data.condition().verdict().healing();
+    }
+    return Fitness.alone(
+        data.damage().has(Damage.Kind.STORE) || data.damage().has(Damage.Kind.LOCAL_STORE),
+        data.condition().isStuck(),
+        data.maintenance().damagedEntries().areBehindStore()
+            ? Situation.LogState.DAMAGED_BEHIND_STORE
+            : Situation.LogState.DAMAGED);
   }
 
   boolean hasOtherMembers() {

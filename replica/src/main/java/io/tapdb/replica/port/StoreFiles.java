@@ -51,6 +51,16 @@ public interface StoreFiles {
     return stableStore().beginImport();
   }
 
+  /** The size of the files of the stable store, which a copy of it takes too. */
+  default long storeBytes() {
+    return 0;
+  }
+
+  /** The disk space for a copy of a stable store: what is free, or taken by an unfinished copy. */
+  default long roomForCopy() {
+    return Long.MAX_VALUE;
+  }
+
   /**
    * Keeps files that are about to be replaced, as far as there is room, instead of those kept
    * before.

@@ -21,6 +21,7 @@ public final class CheckpointRequests {
   public static final String AGAIN = "again";
   public static final String DIGEST = "digest";
   public static final String VERIFY = "verify";
+  public static final String ENTRY = "entry";
   public static final String KEEP = "keep";
   public static final String CLOSE = "close";
   public static final String FILE = "file";
@@ -70,6 +71,10 @@ public final class CheckpointRequests {
           OpTimeField.read(reply.get("optime")),
           reply.get("entry").binaryData(),
           files);
+    }
+
+    long bytes() {
+      return files.stream().mapToLong(ChunkQueue.File::bytes).sum();
     }
 
     DocWriter fields() {
@@ -187,6 +192,11 @@ public final class CheckpointRequests {
     return new DocWriter().put(COMMAND, 1).put(VERIFY, file).build();
   }
 
+  /** Requests an entry of the oplog. Versions before 0.9.0 refuse the field. */
+  static Doc entry(OpTime at) {
+    return OpTimeField.put(new DocWriter().put(COMMAND, 1), ENTRY, at).build();
+  }
+
   static Doc keep(long id) {
     return new DocWriter().put(COMMAND, 1).put(KEEP, id).build();
   }
@@ -202,16 +212,20 @@ public final class CheckpointRequests {
         .put("crc32c", checksum(bytes));
   }
 
-  /** The content of a chunk, or null if its checksum is wrong. */
+  /** The content of a chunk, or null if its length or its checksum is wrong. */
   static byte[] content(Doc reply, int bytes) {
+    byte[] content = content(reply);
+    return content != null && content.length == bytes ? content : null;
+  }
+
+  /** The same for content of any length. */
+  static byte[] content(Doc reply) {
     Value data = reply.get("data");
     if (data.type() != BsonTypes.BINARY) {
       return null;
     }
     byte[] content = data.binaryData();
-    return content.length == bytes && checksum(content) == Numbers.toLong(reply.get("crc32c"))
-        ? content
-        : null;
+    return checksum(content) == Numbers.toLong(reply.get("crc32c")) ? content : null;
   }
 
   private static long checksum(byte[] bytes) {

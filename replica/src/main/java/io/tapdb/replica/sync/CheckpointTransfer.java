@@ -33,6 +33,15 @@ final class CheckpointTransfer implements CopyRun.Listener {
 
   /** Is told once how an attempt has ended. */
   interface Ending {
+    Ending UNHEARD =
+        new Ending() {
+          @Override
+          public void arrived(OpTime end) {}
+
+          @Override
+          public void failed(Failure how, String why) {}
+        };
+
     /** The copy is verified, and the oplog of the source was durable up to that entry. */
     void arrived(OpTime end);
 
@@ -79,7 +88,7 @@ final class CheckpointTransfer implements CopyRun.Listener {
   }
 
   private void go() {
-    if (!loop.isStopped()) {
+    if (!loop.isStopped() && !left) {
       reports.copied(run.progress(), outage);
       run.go(this);
     }
@@ -94,6 +103,12 @@ final class CheckpointTransfer implements CopyRun.Listener {
       run.stop();
       loop.release(run.source(), run.opened().id());
     }
+  }
+
+  /** Leaves, and tells nothing more about the attempt. */
+  void cancel() {
+    ending = Ending.UNHEARD;
+    leave();
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
-import io.tapdb.oplog.OplogCursor;
 import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.oplog.OplogHold;
 import io.tapdb.replica.data.Damage;
@@ -195,17 +194,22 @@ public final class Checkpoints {
   }
 
   private static byte[] entry(Oplog log, OpTime at) throws IOException {
-    OplogCursor cursor = log.after(log.before(at.timestamp()));
-    if (!cursor.next() || !cursor.opTime().equals(at)) {
+    byte[] entry = log.entry(at);
+    if (entry == null) {
       throw new IOException("the oplog does not contain the entry " + at + " any longer");
     }
-    return cursor.entry();
+    return entry;
   }
 
   private static List<ChunkQueue.File> list(Checkpoint files) {
     List<ChunkQueue.File> all = new ArrayList<>();
     files.files().forEach(each -> all.add(new ChunkQueue.File(each.name(), each.length())));
     return all;
+  }
+
+  /** An entry of the oplog, with which another member begins its own again. */
+  public byte[] entry(OpTime at) throws IOException {
+    return entry(data.oplog(), at);
   }
 
   /** Reads a chunk of a file. */

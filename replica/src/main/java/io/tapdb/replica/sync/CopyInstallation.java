@@ -7,6 +7,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.Replacement;
+import io.tapdb.replica.fitness.Repair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -20,10 +21,9 @@ import java.util.function.Consumer;
  *
  * @param healing null unless the copy replaces damaged data
  */
-record CopyInstallation(
-    SyncRepairContext context, InitialSyncMarker marker, HealingSurvey.Plan healing) {
+record CopyInstallation(SyncRepairContext context, InitialSyncMarker marker, Repair healing) {
   private boolean givesUpLog() {
-    return healing != null && healing.newLog();
+    return healing != null && healing.replacesLog();
   }
 
   /**
@@ -61,12 +61,12 @@ record CopyInstallation(
       OpTime end,
       Consumer<OpTime> done) {
     OpTime owed = owed(end);
-    marker.beforeInstall(source, opened, owed);
+    marker.beforeInstall(source, opened.at(), opened.id(), owed);
     context
         .data()
         .install(
             context.interrupt(),
-            new Replacement(givesUpLog(), owed),
+            new Replacement(true, givesUpLog(), owed),
             log -> {
               if (forgets(opened)) {
                 // old entries were dropped until the data were closed
@@ -74,10 +74,36 @@ record CopyInstallation(
                     "the oplog no longer reaches back to the copy; start this member again, and it"
                         + " makes a newer one");
               }
-              beginAt(log, opened);
+              beginAt(log, opened.at(), opened.entry());
               copy.finish(opened.format(), opened.at());
+              context.data().lineage().copied(source.toString(), healing == null);
             },
             () -> done.accept(Collections.max(List.of(end, owed))));
+  }
+
+  /**
+   * Replaces the oplog alone, by one that has only the last entry of the own stable store.
+   *
+   * @param done receives the entry that must be applied before the data may be read
+   */
+  void restartLog(OpTime at, byte[] entry, Consumer<OpTime> done) {
+    OpTime owed = owed(at);
+    marker.beforeInstall(healing.source().host(), at, 0, owed);
+    context
+        .data()
+        .install(
+            context.interrupt(),
+            new Replacement(false, true, owed),
+            log -> beginAt(log, at, entry),
+            () -> done.accept(owed));
+  }
+
+  /** Why a copy of that size cannot be made; empty if it can. A new member has nothing to lose. */
+  String lackOfRoom(long bytes) {
+    long room = context.ports().stores().roomForCopy();
+    return healing == null || bytes <= room
+        ? ""
+        : "a copy takes " + bytes + " bytes, and the disk has room for " + room;
   }
 
   /** The entry to reach before the oplog shows all that was acknowledged, or none. */
@@ -98,11 +124,11 @@ record CopyInstallation(
    * An oplog that contains the entry is kept: the entries after it, which this member has
    * acknowledged, must not be forgotten.
    */
-  private static void beginAt(Oplog log, CheckpointRequests.Opened opened) throws IOException {
-    if (!log.has(opened.at())) {
+  private static void beginAt(Oplog log, OpTime at, byte[] entry) throws IOException {
+    if (!log.has(at)) {
       log.reset();
       log.space().prepareSpare();
-      log.append(opened.at(), opened.entry());
+      log.append(at, entry);
       log.commit();
     }
   }

@@ -6,6 +6,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.SetView;

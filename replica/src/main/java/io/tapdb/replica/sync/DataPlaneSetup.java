@@ -2,6 +2,7 @@
 package io.tapdb.replica.sync;
 
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.FitnessRule;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.port.NodePorts;
@@ -19,6 +20,7 @@ import java.util.function.IntSupplier;
  * @param mustCopy whether the data are incomplete or missing, so that an initial sync is necessary
  * @param rollback rolls back to the newest entry in common with the sync source
  * @param initialSync runs an initial sync
+ * @param fitness decides what a damaged member does
  */
 public record DataPlaneSetup(
     NodePorts ports,
@@ -31,4 +33,5 @@ public record DataPlaneSetup(
     IntSupplier rollbackId,
     BooleanSupplier mustCopy,
     SyncRepair rollback,
-    Recopying initialSync) {}
+    Recopying initialSync,
+    FitnessRule fitness) {}

@@ -3,7 +3,9 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.DamagedEntries;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
 import java.io.IOException;
@@ -97,8 +99,7 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
       source.home().execute(() -> lookedUp(has, first));
     } catch (IOException unreadable) {
       source.log().data().damage().met(unreadable, Damage.Notice.READ);
-      String why = "the oplog of the source cannot be read: " + unreadable.getMessage();
-      source.home().execute(() -> end(why));
+      source.home().execute(() -> lost(unreadable));
     }
   }
 
@@ -261,7 +262,18 @@ final class FollowerStream implements StreamListener, OplogReader.Taker {
 
   @Override
   public void lost(IOException why) {
-    end(String.valueOf(why.getMessage()));
+    DamagedEntries damaged = source.log().data().maintenance().damagedEntries();
+    OpTime intact = damaged.intactFrom().orElse(OpTime.NULL);
+    if (!ended
+        && why instanceof OplogDamagedException
+        && intact.isAfter(sentUpTo)
+        && damaged.areBehindStore()) {
+      // they never come back, so the follower has to treat them as dropped
+      stream.send(new SourceMessage.Mismatch(source.facts(), intact).encode());
+      close();
+    } else {
+      end("the oplog of the source cannot be read: " + why.getMessage());
+    }
   }
 
   /** Sends a keepalive when it is due, and closes the stream if the follower sends none. */

@@ -11,30 +11,43 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.data.Damage;
-import io.tapdb.replica.data.DamageRecord;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.Fitness;
+import io.tapdb.replica.fitness.HealingState;
+import io.tapdb.replica.fitness.Repair;
+import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.Situation;
+import io.tapdb.replica.fitness.Situation.LogState;
+import io.tapdb.replica.fitness.Standing;
+import io.tapdb.replica.fitness.Verdict;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
-import java.util.ArrayList;
+import io.tapdb.replica.port.SetView;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Heals a damaged member: asks the others whether one of them is sound, and only then takes this
- * one out of service and has its data copied again. Confined to one executor, except for {@link
- * #fitness}.
+ * Gathers what {@link Fitness} needs to know about a damaged member, and carries out its verdicts.
+ * Confined to one executor, except for {@link #fitness}.
  */
 final class Healing {
   private static final int LOG_STATE = 7310931;
   private static final int LOG_HEALED = 7310932;
   private static final long ANSWER_MILLIS = 2000;
-  private static final long PAUSE_NANOS = 200_000_000;
-  private static final int MAX_PAUSES = 300;
+  private static final long PAUSE_NANOS = 400_000_000;
+  private static final long RETRY_STEP_NANOS = 200_000_000;
+  private static final int MAX_RETRY_STEPS = 300;
+
+  /** Answers that this process has slept on say nothing about the present. */
+  private static final long FRESH_NANOS = 3_000_000_000L;
 
   /** How long a member that has started damaged looks for a source before it serves what it has. */
   private static final long SEARCH_NANOS = 10_000_000_000L;
+
+  /** How long a reader that has met damaged entries is expected to come back for them. */
+  private static final long READER_NANOS = 600_000_000_000L;
 
   /** Does what has been decided. */
   interface Owner {
@@ -44,45 +57,47 @@ final class Healing {
     /** Takes this member out of service, or back. */
     void standAside(boolean aside);
 
-    /** Begins the copy, unless this member still leads. */
-    void copy(HealingSurvey.Plan plan);
+    /** Begins the repair, unless this member still leads. */
+    void copy(Repair repair);
+
+    /** Ends the copy in progress, so that this member goes on with its old data. */
+    void interruptCopy(String why);
   }
 
   private final PlaneContext context;
   private final Owner owner;
-  private final DamageRecord damage;
+  private final NodeData data;
   private final Condition condition;
-  private final PeerCalls calls;
   private final HealingBudget budget;
   private final Resync resync;
   private final Set<HostPort> failed = new HashSet<>();
-  private volatile boolean aside;
-  private volatile boolean hasSuccessor;
-  private int awaited;
+  private final long startNanos;
+  private boolean asking;
+  private boolean copying;
   private int failures;
-  private long nextNanos;
-  private OptionalLong withoutSourceSince = OptionalLong.empty();
+  private long nextSurveyNanos;
+  private long nextCopyNanos;
 
   Healing(PlaneContext context, Owner owner) {
     this.context = context;
     this.owner = owner;
-    this.damage = context.data().damage();
-    this.condition = context.data().condition();
-    this.calls = new PeerCalls(context.peers(), context.replicationExecutor());
+    this.data = context.data();
+    this.condition = data.condition();
     this.budget = new HealingBudget(context.setup().ports());
     this.resync = new Resync(context);
-    this.nextNanos = context.nowNanos();
-    this.aside = condition.isOpenedInPart();
+    this.startNanos = context.nowNanos();
+    this.nextSurveyNanos = startNanos;
+    this.nextCopyNanos = startNanos;
+    condition.verdict(condition.isOpenedInPart() ? Verdict.UNDECIDED : Verdict.FIT);
   }
 
-  /** What this member may do in elections now. A frozen primary is better than none. */
+  /** What this member may do in elections now. */
   Event.FitnessChanged fitness() {
-    boolean staysFrozen = context.state() == MemberState.PRIMARY && !hasSuccessor;
-    boolean canLead = !aside && (!condition.isStuck() || staysFrozen);
-    OpTime promised = condition.promised();
-    return canLead && promised.equals(OpTime.NULL)
-        ? Event.FitnessChanged.FULL
-        : new Event.FitnessChanged(promised, canLead);
+    Fitness.Lead lead =
+        Fitness.lead(
+            condition.verdict(), condition.isStuck(), context.state() == MemberState.PRIMARY);
+    return new Event.FitnessChanged(
+        condition.promised(), lead != Fitness.Lead.NEVER, lead == Fitness.Lead.AS_LAST_RESORT);
   }
 
   /** Takes an operator's request for a copy. */
@@ -91,169 +106,199 @@ final class Healing {
     look();
   }
 
-  /** Asks the others if that is due; called often. */
+  /** Decides again if that is due; called often. */
   void look() {
-    if (awaited > 0 || owner.isBusy()) {
+    if (asking || (owner.isBusy() && !isInterruptible())) {
       return;
     }
     resync.giveUpIfLate();
-    if (!isNeeded() && !resync.isAsked()) {
-      hasSuccessor = false;
-      standAside(false);
-      condition.healing(Condition.Healing.NONE);
-    } else if (context.self().isPresent() && context.nowNanos() - nextNanos >= 0) {
-      ask(context.view().core(), own());
+    if (!isDamaged() && !resync.isAsked()) {
+      obey(Verdict.FIT);
+    } else if (context.self().isPresent() && context.nowNanos() - nextSurveyNanos >= 0) {
+      if (resync.isAsked()) {
+        condition.verdict(condition.verdict().announced());
+      }
+      var unused = data.use(() -> survey(context.view()));
     }
   }
 
-  private boolean isNeeded() {
-    return damage.has(Damage.Kind.STORE)
-        || damage.has(Damage.Kind.OPLOG)
-        || damage.has(Damage.Kind.LOCAL_STORE);
+  /** The set may come to need a member while it copies. */
+  private boolean isInterruptible() {
+    return copying && !resync.isAsked() && !condition.isStuck();
   }
 
-  private HealingSurvey.Own own() {
-    Oplog log = context.data().oplog();
-    HealingSurvey.Log state =
-        damage.has(Damage.Kind.OPLOG) ? HealingSurvey.Log.DAMAGED : HealingSurvey.Log.SOUND;
+  private boolean isDamaged() {
+    return data.damage().has(Damage.Kind.STORE)
+        || data.damage().has(Damage.Kind.OPLOG)
+        || data.damage().has(Damage.Kind.LOCAL_STORE);
+  }
+
+  private void survey(SetView set) {
+    CoreView view = set.core();
+    Situation.Own own = own(view);
+    if (!resync.isAsked()
+        && Fitness.isAboutEntriesOnly(own)
+        && condition.verdict().healing().step() == HealingState.Step.NOT_NEEDED) {
+      // this lasts until the oplog drops the file, and no answer would change it
+      decide(situation(view, own, List.of()));
+      return;
+    }
+    long begun = context.nowNanos();
+    Oplog log = data.oplog();
+    asking = true;
+    Consumer<List<MemberPoll.Answer>> answered =
+        answers -> {
+          asking = false;
+          if (context.nowNanos() - begun < FRESH_NANOS && log.equals(data.oplog())) {
+            decide(situation(view, own, answers));
+          }
+        };
+    MemberPoll.ask(
+        context.peers(),
+        set,
+        OplogQuery.survey(List.of(own.log().last(), own.standing().store().at())),
+        ANSWER_MILLIS,
+        answers -> context.replicationExecutor().execute(() -> answered.accept(answers)));
+  }
+
+  private Situation.Own own(CoreView view) {
+    long now = context.nowNanos();
+    Standing standing = Standings.of(data, view, now);
+    Oplog log = data.oplog();
     OpTime last = log.last();
     // nobody reaches the end of a busy primary before it has stepped down
     boolean leads = context.state() == MemberState.PRIMARY;
-    return new HealingSurvey.Own(
-        condition.lost().contains(Damage.Kind.OPLOG) ? HealingSurvey.Log.LOST : state,
-        log.first(),
-        last,
-        leads ? context.progress().committed().opTime() : last,
-        condition.isStuck());
+    OpTime needed = leads ? context.progress().committed().opTime() : last;
+    return new Situation.Own(
+        standing,
+        new Situation.OwnLog(logState(standing), log.first(), last, needed),
+        data.damage().has(Damage.Kind.LOCAL_STORE),
+        condition.verdict().isAside(),
+        condition.isOpenedInPart() && now - startNanos < SEARCH_NANOS,
+        condition.readerFailedNanos().stream().anyMatch(at -> now - at < READER_NANOS));
   }
 
-  private void ask(CoreView view, HealingSurvey.Own own) {
-    List<HealingSurvey.Answer> answers = new ArrayList<>();
-    Runnable answered =
-        () -> {
-          if (--awaited == 0) {
-            decide(new HealingSurvey(view, own, answers));
-          }
-        };
-    awaited = 1;
-    for (Member other : view.config().orElseThrow().members()) {
-      if (other.id() != view.selfId() && isReadable(view, other)) {
-        awaited++;
-        calls.ask(
-            other.host(),
-            OplogQuery.of(List.of(own.last())),
-            ANSWER_MILLIS,
-            reply -> {
-              answers.add(
-                  new HealingSurvey.Answer(
-                      other, OplogQuery.Answer.read(reply), Soundness.read(reply)));
-              answered.run();
-            },
-            failure -> answered.run());
-      }
+  private LogState logState(Standing standing) {
+    if (condition.lost().contains(Damage.Kind.OPLOG)) {
+      return LogState.LOST;
     }
-    answered.run();
+    if (standing.log().isDamaged()) {
+      return LogState.DAMAGED;
+    }
+    return data.damage().has(Damage.Kind.OPLOG) ? LogState.DAMAGED_BEHIND_STORE : LogState.INTACT;
   }
 
-  private static boolean isReadable(CoreView view, Member member) {
-    return view.member(member.id())
-        .filter(seen -> seen.isUp() && seen.state().isReadable())
-        .isPresent();
+  private Situation situation(CoreView view, Situation.Own own, List<MemberPoll.Answer> answers) {
+    long room = context.setup().ports().stores().roomForCopy();
+    long reserve = data.oplog().space().settings().reserveBytes();
+    Situation.Limits limits =
+        new Situation.Limits(
+            context.parameters().maxHealingsPerDay.get(),
+            budget.spent(),
+            Math.max(0, room - reserve));
+    List<Situation.Peer> peers =
+        answers.stream()
+            .filter(each -> each.reply() != null)
+            .map(each -> peer(view, each))
+            .toList();
+    return new Situation(view, own, limits, peers);
   }
 
-  private void decide(HealingSurvey survey) {
-    if (owner.isBusy() || copiesForOperator(survey) || !isNeeded()) {
+  private Situation.Peer peer(CoreView view, MemberPoll.Answer answer) {
+    HostPort host = HostPort.parse(answer.host()).orElseThrow();
+    Member member = view.config().flatMap(config -> config.byHost(host)).orElseThrow();
+    OplogQuery.Answer log = OplogQuery.Answer.read(answer.reply());
+    return new Situation.Peer(
+        member,
+        Standings.read(answer.reply(), view.member(member.id()).orElseThrow().state()),
+        log.first(),
+        log.last(),
+        log.had(),
+        failed.contains(host));
+  }
+
+  private void decide(Situation now) {
+    nextSurveyNanos = context.nowNanos() + PAUSE_NANOS;
+    if (owner.isBusy()) {
+      if (isInterruptible() && isDamaged()) {
+        interruptIfNeeded(context.setup().fitness().decide(now));
+      }
       return;
     }
-    Optional<HealingSurvey.Plan> plan = survey.plan(failed);
-    long allowed = context.parameters().maxHealingsPerDay.get();
-    hasSuccessor = survey.hasSuccessor();
-    boolean searches = isSearching(plan.isPresent()) && condition.isOpenedInPart();
-    standAside(searches || (plan.isPresent() && (allowed > 0 || condition.isStuck())));
-    context.report(new Event.Tick());
-    Condition.Healing next = stateFor(plan, allowed);
-    enter(next, plan);
-    boolean waits = next != Condition.Healing.COPYING;
-    nextNanos = context.nowNanos() + (waits ? 2 * PAUSE_NANOS : 0);
+    if (resync.isAsked() && !now.own().standing().announced()) {
+      // the request has come while the others were asked
+      nextSurveyNanos = context.nowNanos();
+      return;
+    }
+    Verdict verdict =
+        resync
+            .repair(now)
+            .map(Fitness::ofPermitted)
+            .orElseGet(() -> isDamaged() ? context.setup().fitness().decide(now) : Verdict.FIT);
+    obey(verdict);
     // the answers to a primary say nothing about its last entries
-    if (!waits && survey.view().role().phase() == CoreView.LeaderPhase.NONE) {
-      owner.copy(plan.orElseThrow());
+    if (verdict.repair().isPresent() && !now.leads() && context.nowNanos() - nextCopyNanos >= 0) {
+      owner.copy(verdict.repair().get());
+    } else if (verdict.announces() && !now.own().standing().announced()) {
+      nextSurveyNanos = context.nowNanos();
+      context.replicationExecutor().execute(this::look);
     }
   }
 
-  /** Neither {@code maxHealingsPerDay} nor the lack of damage keeps an operator from a copy. */
-  private boolean copiesForOperator(HealingSurvey survey) {
-    Optional<HealingSurvey.Plan> plan = resync.plan(survey, failed);
-    if (plan.isPresent() || !isNeeded()) {
-      standAside(plan.isPresent());
+  private void interruptIfNeeded(Verdict verdict) {
+    if (verdict.healing().step() == HealingState.Step.NEEDED) {
+      owner.interruptCopy("the set needs this member");
+    }
+  }
+
+  private void obey(Verdict next) {
+    Verdict before = condition.verdict();
+    condition.verdict(next);
+    if (next.isAside() != before.isAside()) {
+      owner.standAside(next.isAside());
+    }
+    if (next.duty() != before.duty()) {
       context.report(new Event.Tick());
-      nextNanos = context.nowNanos() + PAUSE_NANOS;
     }
-    if (plan.isPresent() && survey.view().role().phase() == CoreView.LeaderPhase.NONE) {
-      owner.copy(plan.get());
-    }
-    return plan.isPresent();
-  }
-
-  private boolean isSearching(boolean hasSource) {
-    long since = withoutSourceSince.orElse(context.nowNanos());
-    withoutSourceSince = hasSource ? OptionalLong.empty() : OptionalLong.of(since);
-    return !hasSource && context.nowNanos() - since < SEARCH_NANOS;
-  }
-
-  private Condition.Healing stateFor(Optional<HealingSurvey.Plan> plan, long allowed) {
-    if (allowed == 0) {
-      return Condition.Healing.OFF;
-    }
-    if (plan.isEmpty()) {
-      return Condition.Healing.NO_SOURCE;
-    }
-    if (budget.spent() >= allowed) {
-      return Condition.Healing.TOO_OFTEN;
-    }
-    return plan.get().promised() == null
-        ? Condition.Healing.UNKNOWN_PROMISES
-        : Condition.Healing.COPYING;
-  }
-
-  private void standAside(boolean now) {
-    if (aside != now) {
-      aside = now;
-      owner.standAside(now);
-    }
-  }
-
-  private void enter(Condition.Healing next, Optional<HealingSurvey.Plan> plan) {
-    if (condition.healing() != next) {
-      condition.healing(next);
-      DocWriter facts = new DocWriter().put("healing", next.toString());
-      plan.ifPresent(found -> facts.put("syncSource", found.source().host().toString()));
+    HealingState healing = next.healing();
+    if (healing.step() != before.healing().step()
+        && healing.step() != HealingState.Step.NONE
+        && isDamaged()) {
+      DocWriter facts = new DocWriter().put("healing", healing.step().toString());
+      next.repair().ifPresent(found -> facts.put("syncSource", found.source().host().toString()));
       context
           .nodeLog()
           .warn(
               NodeLog.Component.INITSYNC,
               LOG_STATE,
               "This member is damaged",
-              facts.put("next", next.explanation()));
+              facts.put("next", healing.explanation()));
     }
   }
 
-  /** A copy has ended. Attempts that fail follow each other more and more slowly. */
-  void ended(HealingSurvey.Plan plan, boolean isInPlace) {
+  /** A repair has begun. */
+  void begun() {
+    copying = true;
+  }
+
+  /** A repair has ended. Attempts that fail follow each other more and more slowly. */
+  void ended(Repair repair, boolean isInPlace) {
+    HostPort source = repair.source().host();
+    copying = false;
+    nextSurveyNanos = context.nowNanos();
     if (!isInPlace) {
-      if (!failed.add(plan.source().host())) {
-        failed.retainAll(Set.of(plan.source().host()));
+      if (!failed.add(source)) {
+        failed.retainAll(Set.of(source));
       }
-      failures = Math.min(failures + 1, MAX_PAUSES);
-      nextNanos = context.nowNanos() + failures * PAUSE_NANOS;
+      failures = Math.min(failures + 1, MAX_RETRY_STEPS);
+      nextCopyNanos = context.nowNanos() + failures * RETRY_STEP_NANOS;
       return;
     }
     failed.clear();
     failures = 0;
-    condition.healing(Condition.Healing.NONE);
-    standAside(false);
+    obey(Verdict.FIT);
     if (resync.isAsked()) {
-      resync.done(plan.source().host());
+      resync.done(source);
       return;
     }
     budget.spend();
@@ -265,7 +310,8 @@ final class Healing {
             LOG_HEALED,
             "Replaced the damaged data by a copy",
             new DocWriter()
-                .put("syncSource", plan.source().host().toString())
+                .put("syncSource", source.toString())
+                .put("keptStore", !repair.replacesStore())
                 .put("healingsInADay", budget.spent()));
   }
 }

@@ -6,6 +6,7 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.Replacement;
+import io.tapdb.replica.fitness.Repair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -45,7 +46,10 @@ public final class InitialSync implements Recopying {
   private CheckpointTransfer transfer;
 
   /** Null unless the copy replaces damaged data. */
-  private HealingSurvey.Plan healing;
+  private Repair healing;
+
+  /** Is told how the attempt ends; null unless files are being transferred. */
+  private Consumer<Outcome> transferring;
 
   private SourceOplogHold held;
   private long openMillis = OPEN_MILLIS;
@@ -104,11 +108,52 @@ public final class InitialSync implements Recopying {
   }
 
   @Override
-  public void heal(HealingSurvey.Plan plan, Consumer<Outcome> done) {
+  public void heal(Repair repair, Consumer<Outcome> done) {
     loop.execute(
         () -> {
-          healing = plan;
-          start(plan.source().host(), outcome -> attemptEnded(outcome, done));
+          healing = repair;
+          if (repair.replacesStore()) {
+            start(repair.source().host(), outcome -> attemptEnded(outcome, done));
+          } else {
+            restartLog(done);
+          }
+        });
+  }
+
+  /** Keeps the store; ordinary replication then fetches the entries after it. */
+  private void restartLog(Consumer<Outcome> done) {
+    OpTime at = context.data().engine().flushed();
+    Consumer<OpTime> restarted =
+        until -> {
+          readableFrom = until;
+          done.accept(Outcome.DONE);
+        };
+    loop.calls()
+        .ask(
+            healing.source().host(),
+            CheckpointRequests.entry(at),
+            SyncLoop.ANSWER_MILLIS,
+            reply -> {
+              byte[] entry = CheckpointRequests.content(reply);
+              if (entry == null || loop.isStopped()) {
+                done.accept(Outcome.TRY_ANOTHER);
+              } else {
+                new CopyInstallation(context, marker, healing).restartLog(at, entry, restarted);
+              }
+            },
+            failure -> done.accept(Outcome.TRY_ANOTHER));
+  }
+
+  @Override
+  public void interrupt(String why) {
+    loop.execute(
+        () -> {
+          Consumer<Outcome> done = transferring;
+          if (healing != null && done != null) {
+            transferring = null;
+            transfer.cancel();
+            tryAnother(why, done);
+          }
         });
   }
 
@@ -118,7 +163,7 @@ public final class InitialSync implements Recopying {
         .data()
         .install(
             context.interrupt(),
-            new Replacement(true, OpTime.NULL),
+            new Replacement(true, true, OpTime.NULL),
             log -> context.ports().stores().discardStore(),
             () -> done.accept(Outcome.DONE));
   }
@@ -243,9 +288,14 @@ public final class InitialSync implements Recopying {
   }
 
   private void opened(HostPort source, CheckpointRequests.Opened opened, Consumer<Outcome> done) {
-    if (new CopyInstallation(context, marker, healing).forgets(opened)) {
+    CopyInstallation installation = new CopyInstallation(context, marker, healing);
+    String objection =
+        installation.forgets(opened)
+            ? "its data on disk are older than the oplog of this member"
+            : installation.lackOfRoom(opened.bytes());
+    if (!objection.isEmpty()) {
       loop.release(source, opened.id());
-      tryAnother("its data on disk are older than the oplog of this member", done);
+      tryAnother(objection, done);
       return;
     }
     markIncomplete(source, opened.id());
@@ -262,15 +312,18 @@ public final class InitialSync implements Recopying {
   }
 
   private void copy(HostPort source, Consumer<Outcome> done) {
+    transferring = done;
     transfer.attempt(
         new CheckpointTransfer.Ending() {
           @Override
           public void arrived(OpTime end) {
+            transferring = null;
             putInPlace(end, done);
           }
 
           @Override
           public void failed(CheckpointTransfer.Failure how, String why) {
+            transferring = null;
             brokeOff(source, how, why, done);
           }
         });

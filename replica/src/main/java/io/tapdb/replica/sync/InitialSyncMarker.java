@@ -54,8 +54,8 @@ final class InitialSyncMarker {
   }
 
   /** Called before the copy is installed. */
-  void beforeInstall(HostPort source, CheckpointRequests.Opened copied, OpTime owed) {
-    store(new SyncMarker(source.toString(), copied.at(), owed, copied.id()));
+  void beforeInstall(HostPort source, OpTime copiedAt, long checkpoint, OpTime owed) {
+    store(new SyncMarker(source.toString(), copiedAt, owed, checkpoint));
   }
 
   /**

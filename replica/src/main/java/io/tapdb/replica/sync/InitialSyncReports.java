@@ -69,7 +69,7 @@ final class InitialSyncReports {
             .put("optime", opened.at().toString())
             .put("format", opened.format())
             .put("files", opened.files().size())
-            .put("bytes", opened.files().stream().mapToLong(ChunkQueue.File::bytes).sum()));
+            .put("bytes", opened.bytes()));
   }
 
   void copied(InitialSyncStatus.Progress now, SourceOutage outage) {

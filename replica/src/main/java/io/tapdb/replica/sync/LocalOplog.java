@@ -5,7 +5,6 @@ import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
-import io.tapdb.oplog.OplogCursor;
 import io.tapdb.replica.data.AppendListener;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.NodeClock;
@@ -75,17 +74,12 @@ final class LocalOplog implements AppendListener {
 
   private static Position endOf(Oplog log, OpTime last) {
     try {
-      OplogCursor cursor = log.after(log.before(last.timestamp()));
-      while (cursor.next()) {
-        if (cursor.opTime().equals(last)) {
-          return new RawEntry(last, cursor.entry()).position();
-        }
-      }
+      byte[] entry = log.entry(last);
+      return entry == null ? RawEntry.roughly(last) : new RawEntry(last, entry).position();
     } catch (IOException unreadable) {
       // only the wall clock time is missing then; code that needs the entry gets the same error
       return RawEntry.roughly(last);
     }
-    return RawEntry.roughly(last);
   }
 
   NodeData data() {

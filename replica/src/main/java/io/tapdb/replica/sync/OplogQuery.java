@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import java.io.IOException;
@@ -15,6 +16,9 @@ import java.util.List;
 public final class OplogQuery {
   public static final String COMMAND = "_replSetHasEntries";
   public static final String OPTIMES = "optimes";
+
+  /** The value of the command, which earlier releases ignore. */
+  private static final Value SURVEY = Value.of("survey");
 
   /** More entries than a search ever asks for at once. */
   public static final int MAX = 1000;
@@ -44,7 +48,21 @@ public final class OplogQuery {
   private OplogQuery() {}
 
   static Doc of(List<OpTime> entries) {
-    DocWriter command = new DocWriter().put(COMMAND, 1);
+    return of(Value.of(1), entries);
+  }
+
+  /** Also asks for the member's {@link Standings standing}; damaged entries count as missing. */
+  public static Doc survey(List<OpTime> entries) {
+    return of(SURVEY, entries);
+  }
+
+  /** Whether a command is a {@link #survey}. */
+  public static boolean isSurvey(Doc command) {
+    return command.get(COMMAND).sameBytes(SURVEY);
+  }
+
+  private static Doc of(Value kind, List<OpTime> entries) {
+    DocWriter command = new DocWriter().put(COMMAND, kind);
     put(command, OPTIMES, entries);
     return command.build();
   }
@@ -52,6 +70,19 @@ public final class OplogQuery {
   /** The entries that a command asks for; malformed ones are skipped. */
   public static List<OpTime> asked(Doc command) {
     return optimes(command, OPTIMES);
+  }
+
+  /** Those of the entries that the oplog has and can read. */
+  public static List<OpTime> readable(Oplog log, List<OpTime> asked) {
+    return asked.stream().filter(each -> canRead(log, each)).toList();
+  }
+
+  private static boolean canRead(Oplog log, OpTime entry) {
+    try {
+      return log.has(entry);
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   /** Looks the entries up. */

@@ -7,6 +7,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.replica.port.AdminReply;

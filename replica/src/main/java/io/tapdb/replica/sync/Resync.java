@@ -5,12 +5,13 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
-import io.tapdb.election.view.CoreView;
+import io.tapdb.replica.fitness.Fitness;
+import io.tapdb.replica.fitness.Repair;
+import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.Situation;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * An operator's request to have the data copied again, which {@link Healing} carries out like a
@@ -60,55 +61,21 @@ final class Resync {
   /**
    * How to copy, if that is asked for and possible now. The first survey decides whether the
    * request is accepted.
-   *
-   * @param failed sources that are taken only if there is no other
    */
-  Optional<HealingSurvey.Plan> plan(HealingSurvey survey, Set<HostPort> failed) {
+  Optional<Repair> repair(Situation now) {
     if (!isAsked()) {
       return Optional.empty();
     }
-    List<HealingSurvey.Answer> allowed =
-        survey.answers().stream().filter(each -> allows(survey, each)).toList();
-    boolean isNeededAsPrimary =
-        survey.view().role().phase() != CoreView.LeaderPhase.NONE && !survey.hasSuccessor();
-    Optional<HealingSurvey.Plan> plan =
-        new HealingSurvey(survey.view(), survey.own(), allowed)
-            .plan(failed)
-            .filter(found -> found.promised() != null && !isNeededAsPrimary);
-    if (answer != null && plan.isPresent()) {
-      String source = plan.get().source().host().toString();
+    Fitness.Permission permission = Fitness.ofResync(now, wanted);
+    if (answer != null && permission.repair().isPresent()) {
+      String source = permission.repair().get().source().host().toString();
       log(LOG_BEGUN, "Copying the data again, as an operator has asked", source);
       answer.done(source);
       answer = null;
     } else if (answer != null) {
-      refuse(
-          isNeededAsPrimary && !survey.answers().isEmpty()
-              ? "no other member could take over as primary"
-              : whyNoSource(survey));
+      refuse(permission.refusal());
     }
-    return plan;
-  }
-
-  private boolean allows(HealingSurvey survey, HealingSurvey.Answer source) {
-    return wanted.names(source.member()) && (wanted.evenIfOdd() || !survey.isOdd(source));
-  }
-
-  private String whyNoSource(HealingSurvey survey) {
-    List<String> odd =
-        survey.answers().stream()
-            .filter(each -> wanted.names(each.member()) && !allows(survey, each))
-            .map(each -> each.member().host().toString())
-            .sorted()
-            .toList();
-    if (!odd.isEmpty()) {
-      return "a comparison has found that "
-          + String.join(" and ", odd)
-          + " may have wrong data, and no other source is in reach. If you know that a member is"
-          + " right, name it in 'from' and add force: true";
-    }
-    return wanted.host() == null
-        ? "no other member with sound data is in reach, so this may be the last copy"
-        : wanted.host() + " is out of reach, damaged, or too far behind to be copied";
+    return permission.repair();
   }
 
   private void refuse(String why) {

@@ -6,6 +6,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.Condition;
+import io.tapdb.replica.fitness.Repair;
 import java.util.function.Consumer;
 
 /**
@@ -166,7 +167,7 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
   }
 
   @Override
-  public void copy(HealingSurvey.Plan plan) {
+  public void copy(Repair plan) {
     if (context.self().filter(Member::isArbiter).isPresent()) {
       discard(plan);
       return;
@@ -174,6 +175,7 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
     if (!replicates) {
       return;
     }
+    healing.begun();
     catchUp.stop();
     fetching.stop();
     context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));
@@ -182,12 +184,21 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
         done -> sync.heal(plan, done),
         outcome -> {
           healing.ended(plan, outcome == SyncRepair.Outcome.DONE);
+          if (outcome == SyncRepair.Outcome.DONE && !plan.replacesStore()) {
+            // another source may lack the entries after the store, or have wrong ones
+            var unused = fetching.force(plan.source().host());
+          }
           repaired(sync, outcome, plan.source());
         });
   }
 
+  @Override
+  public void interruptCopy(String why) {
+    context.setup().initialSync().interrupt(why);
+  }
+
   /** An arbiter needs no data, so it begins again with empty files. */
-  private void discard(HealingSurvey.Plan plan) {
+  private void discard(Repair plan) {
     reopen(
         context.setup().initialSync()::discard,
         outcome -> {

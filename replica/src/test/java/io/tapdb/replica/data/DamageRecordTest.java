@@ -4,6 +4,7 @@ package io.tapdb.replica.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.replica.ManualClock;
+import io.tapdb.replica.fitness.HealingState;
 import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.port.NodeLog;
@@ -42,11 +43,10 @@ class DamageRecordTest {
   @Test
   void theFindingNamesTheFileUntilItIsForgotten() {
     found(Damage.Kind.STORE, "1.sst");
-    Finding finding =
-        DamageFinding.of("a:1", record.all(), Condition.Healing.COPYING).orElseThrow();
+    Finding finding = DamageFinding.of("a:1", record.all(), HealingState.NONE).orElseThrow();
     assertThat(finding.problem()).isEqualTo("filesDamaged");
     assertThat(finding.text()).contains("1.sst", "a wrong checksum");
     record.forget(damage -> damage.kind() == Damage.Kind.STORE);
-    assertThat(DamageFinding.of("a:1", record.all(), Condition.Healing.COPYING)).isEmpty();
+    assertThat(DamageFinding.of("a:1", record.all(), HealingState.NONE)).isEmpty();
   }
 }

@@ -27,6 +27,8 @@ import io.tapdb.replica.SteppedThreads;
 import io.tapdb.replica.TestProcess;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.FitnessRule;
+import io.tapdb.replica.fitness.Repair;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.parameter.Parameters;
 import io.tapdb.replica.peer.OtherSets;
@@ -127,7 +129,8 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
                 () -> 1,
                 () -> mustCopy,
                 (source, done) -> done.accept(SyncRepair.Outcome.TRY_ANOTHER),
-                new NoCopy()));
+                new NoCopy(),
+                FitnessRule.SOUND));
     up = true;
     plane.updateView(view());
   }
@@ -291,8 +294,13 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
     }
 
     @Override
-    public void heal(HealingSurvey.Plan plan, Consumer<Outcome> done) {
-      begin(plan.source().host(), done);
+    public void heal(Repair repair, Consumer<Outcome> done) {
+      begin(repair.source().host(), done);
+    }
+
+    @Override
+    public void interrupt(String why) {
+      throw new IllegalStateException("nothing is ever copied here");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.store.io.ChronicleStableStore;
+import io.tapdb.engine.store.io.CopySpace;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.replica.level.DirectoryMark;
@@ -92,6 +93,16 @@ public final class DirectoryStores implements StoreFiles {
   @Override
   public StableStoreImport beginImport() throws IOException {
     return RocksStableStore.importInto(directory.part("base"));
+  }
+
+  @Override
+  public long storeBytes() {
+    return CopySpace.taken(directory.part("base"));
+  }
+
+  @Override
+  public long roomForCopy() {
+    return CopySpace.available(directory.part("base"));
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.List;
 /** The data directory of a host; it outlives the processes that open it. */
 final class HostDisks {
   private static final long SEARCH_HEAP_BYTES = 64 << 20;
+  private static final long STORE_BYTES = 1 << 20;
 
   final MemoryDisk log = new MemoryDisk();
   final HeapStableStore base = new HeapStableStore();
@@ -34,6 +35,7 @@ final class HostDisks {
   private final HeapRollbackFiles rollbackFiles = new HeapRollbackFiles();
   final HeapDirectories search = new HeapDirectories();
   boolean logDamaged;
+  boolean hasRoomForCopy = true;
   private int level;
   private int data;
 
@@ -66,6 +68,16 @@ final class HostDisks {
     @Override
     public StableStore damagedStore() throws IOException {
       return rotting.openDamaged();
+    }
+
+    @Override
+    public long storeBytes() {
+      return STORE_BYTES;
+    }
+
+    @Override
+    public long roomForCopy() {
+      return hasRoomForCopy ? Long.MAX_VALUE : 0;
     }
 
     @Override

@@ -353,6 +353,15 @@ public final class SimMember implements Endpoint {
     disks.search.full(full);
   }
 
+  /** Sets whether the disk has room for a second stable store; it has for all else. */
+  public void roomForCopy(boolean has) {
+    disks.hasRoomForCopy = has;
+  }
+
+  public boolean hasRoomForCopy() {
+    return disks.hasRoomForCopy;
+  }
+
   /** The threads of the running node. */
   public MemberThreads threads() {
     return threads;

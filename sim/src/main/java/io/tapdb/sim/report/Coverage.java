@@ -90,6 +90,8 @@ public final class Coverage {
     VOTE_DAMAGED,
     COPY_DAMAGED,
     WITNESS_LOST,
+    NEEDED_BY_SET,
+    DAMAGE_OUTLIVED,
     HEALED;
 
     /** What happens only where files are damaged. */

@@ -8,7 +8,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.TwinFile;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.DamageRecord;
-import io.tapdb.replica.sync.Soundness;
+import io.tapdb.replica.fitness.HealingState;
 import io.tapdb.sim.member.RottingStore;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Damages stores, oplogs, votes and copies. One store always stays sound, and one oplog at a time
@@ -25,6 +26,7 @@ import java.util.random.RandomGenerator;
 final class DamageFaults {
   private static final long SEARCH_MILLIS = 6000;
   private static final int HEADER_BYTES = 4096;
+  private static final int IN_FIRST_ENTRY = 48;
   private static final List<String> SMALL_FILES =
       List.of("VOTE", "VOTE", TwinFile.twinOf("VOTE"), "CONFIG", "PLACE", "GENERATION", "SYNC");
 
@@ -32,6 +34,7 @@ final class DamageFaults {
   private final FaultInjector injector;
   private final ProcessFaults processes;
   private final RandomGenerator random;
+  private final HealingObstacles obstacles;
 
   /** The host whose oplog is damaged, or may still lack what it has acknowledged. */
   private SimMember withoutLog;
@@ -41,17 +44,22 @@ final class DamageFaults {
     this.injector = injector;
     this.processes = processes;
     this.random = set.random;
+    this.obstacles = new HealingObstacles(set, injector, processes);
   }
 
   List<Fault> all() {
-    return List.of(
-        this::rotStore,
-        this::rotStore,
-        this::rotStore,
-        this::damageLog,
-        this::damageLog,
-        this::damageSmallFile,
-        this::loseWitness);
+    List<Fault> damage =
+        List.of(
+            this::rotStore,
+            this::rotStore,
+            this::rotStore,
+            this::findTwoAtOnce,
+            this::damageOldEntry,
+            this::damageLog,
+            this::damageLog,
+            this::damageSmallFile,
+            this::loseWitness);
+    return Stream.concat(damage.stream(), obstacles.all().stream()).toList();
   }
 
   /** The members with data; the configuration does not change in these runs. */
@@ -109,6 +117,34 @@ final class DamageFaults {
       processes.interrupt(host);
     }
     crashWhileHealing(host);
+    return true;
+  }
+
+  /** Scrubs that end together, as those of members that were started together do. */
+  private boolean findTwoAtOnce() {
+    int found = 0;
+    for (SimMember host : members()) {
+      if (found < 2 && isFit(host) && !host.store().isRotten() && leavesAStore(host, withoutLog)) {
+        host.store().rot(RottingStore.Rot.UNREAD);
+        search(host);
+        found++;
+      }
+    }
+    return found > 0;
+  }
+
+  /** Flips a bit of the oldest entry of a running member, whose store has it. */
+  private boolean damageOldEntry() throws IOException {
+    SimMember host = victim();
+    if (host == null || !mayLoseLog(host) || !host.flushed().isAfter(host.log().first())) {
+      return false;
+    }
+    withoutLog = host;
+    host.logDamaged();
+    MemoryDisk disk = host.logDisk();
+    String segment = usedSegments(disk).getFirst();
+    int at = HEADER_BYTES + IN_FIRST_ENTRY;
+    disk.damage(segment, at, (byte) (disk.content(segment)[at] + 1));
     return true;
   }
 
@@ -234,6 +270,7 @@ final class DamageFaults {
         SEARCH_MILLIS,
         () -> {
           members().stream().filter(SimMember::isRunning).forEach(this::search);
+          members().stream().filter(DamageFaults::isFit).forEach(obstacles::visit);
           searchLater();
         });
   }
@@ -246,13 +283,30 @@ final class DamageFaults {
     if (host.store().isRotten()) {
       record.found(Damage.Kind.STORE, "000001.sst", Damage.Notice.SCRUB, "a wrong checksum");
     }
-    if (host == withoutLog && !record.has(Damage.Kind.OPLOG)) {
+    if (host == withoutLog && !host.hasLostLog()) {
       List<LogReport.Damage> found = damageInLog(host);
       found.forEach(
-          each -> record.found(Damage.Kind.OPLOG, each.file(), Damage.Notice.SCRUB, each.what()));
-      boolean owes = Soundness.of(host.node().data()).owes() || host.logDisk().read("SYNC") != null;
-      withoutLog = found.isEmpty() && !owes ? null : host;
+          each ->
+              record.found(
+                  new Damage(
+                      Damage.Kind.OPLOG,
+                      each.file(),
+                      Damage.Notice.SCRUB,
+                      each.what(),
+                      host.clock().millis(),
+                      new Damage.Entries(each.after(), each.next()))));
+      boolean owes =
+          host.log().isEmpty()
+              || host.node().data().condition().promised().isAfter(host.log().last())
+              || host.logDisk().read("SYNC") != null;
+      withoutLog = !owes && (found.isEmpty() || hasOutlivedDamage(host)) ? null : host;
     }
+  }
+
+  /** Whether the member knows only of damage that its store has left behind. */
+  private static boolean hasOutlivedDamage(SimMember host) {
+    return host.node().data().condition().verdict().healing().step() == HealingState.Step.NOT_NEEDED
+        && host.node().data().maintenance().damagedEntries().areBehindStore();
   }
 
   private static List<LogReport.Damage> damageInLog(SimMember host) {
@@ -263,11 +317,13 @@ final class DamageFaults {
     }
   }
 
-  /** Whether no member has or knows of any damage. */
+  /** Whether no member has or knows of any damage that it still has to heal. */
   boolean isAllHealed() {
     return members().stream()
         .allMatch(
             host ->
-                isSound(host) && host.isRunning() && host.node().data().damage().all().isEmpty());
+                isSound(host)
+                    && host.isRunning()
+                    && (host.node().data().damage().all().isEmpty() || hasOutlivedDamage(host)));
   }
 }

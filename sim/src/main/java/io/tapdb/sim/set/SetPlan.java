@@ -24,6 +24,7 @@ import java.util.random.RandomGenerator;
  * @param electionTimeoutMillis a setting of the set
  * @param shortLog whether oplogs are so short that a member may become too stale
  * @param majorityJournals the setting {@code writeConcernMajorityJournalDefault}
+ * @param passive whether members but the first may have priority 0
  */
 record SetPlan(
     int members,
@@ -32,7 +33,8 @@ record SetPlan(
     int clients,
     int electionTimeoutMillis,
     boolean shortLog,
-    boolean majorityJournals) {
+    boolean majorityJournals,
+    boolean passive) {
   private static final int[] TIMEOUTS = {2000, 3000, 5000, 10_000};
   private static final int CLIENTS = 5;
   private static final OplogSettings LOG = new OplogSettings(8 << 20, 128 << 10, 512 << 10, 0);
@@ -52,13 +54,24 @@ record SetPlan(
     int timeout = TIMEOUTS[random.nextInt(TIMEOUTS.length)];
     boolean shortLog = random.nextInt(4) == 0;
     boolean majorityJournals = random.nextInt(6) > 0;
-    return new SetPlan(count, arbiter, 1, CLIENTS, timeout, shortLog, majorityJournals);
+    return new SetPlan(count, arbiter, 1, CLIENTS, timeout, shortLog, majorityJournals, false);
   }
 
-  /** The same with oplogs in which no member becomes too stale. */
-  SetPlan withLongLog() {
+  /**
+   * The same for a run with damage: no member becomes too stale, and many sets have members that
+   * cannot stand in for another.
+   */
+  SetPlan forDamage(long seed) {
+    boolean arbitrates = arbiter || (members > 2 && seed % 4 == 0);
     return new SetPlan(
-        members, arbiter, spares, clients, electionTimeoutMillis, false, majorityJournals);
+        members,
+        arbitrates,
+        spares,
+        clients,
+        electionTimeoutMillis,
+        false,
+        majorityJournals,
+        seed % 2 == 0);
   }
 
   int hosts() {
@@ -86,7 +99,8 @@ record SetPlan(
     List<Member> all = new ArrayList<>();
     for (int place = 0; place < members; place++) {
       boolean arbitrates = arbiter && place == members - 1;
-      double priority = random.nextInt(4) == 0 ? 2 : 1;
+      int drawn = random.nextInt(4);
+      double priority = drawn == 0 ? 2 : passive && place > 0 && drawn > 1 ? 0 : 1;
       MemberOptions duties =
           arbitrates ? MemberOptions.ARBITER : MemberOptions.ORDINARY.withPriority(priority);
       all.add(Member.of(place, hosts.get(place), duties));

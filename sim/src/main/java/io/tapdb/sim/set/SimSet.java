@@ -18,6 +18,7 @@ import io.tapdb.sim.invariant.CommitIsOnMajority;
 import io.tapdb.sim.invariant.CommitPointOnlyRises;
 import io.tapdb.sim.invariant.ConfigsOnlyRise;
 import io.tapdb.sim.invariant.DurableIsOnDisk;
+import io.tapdb.sim.invariant.HealingDoesNoHarm;
 import io.tapdb.sim.invariant.Invariant;
 import io.tapdb.sim.invariant.LeaderHasAllCommitted;
 import io.tapdb.sim.invariant.LogMatching;
@@ -106,6 +107,9 @@ final class SimSet {
     addInvariants(world.votes);
     if (world.settings.has(SetSimulation.Feature.COMPARE)) {
       invariants.add(new NoFalseAlarm(coverage));
+    }
+    if (world.settings.has(SetSimulation.Feature.DAMAGE)) {
+      invariants.add(new HealingDoesNoHarm(hosts, timeline, coverage));
     }
     this.diaries = new CausalConsistency(plan.clients());
     ClientWorld clientWorld =

@@ -55,7 +55,7 @@ final class World {
     this.random = random(settings.seed());
     boolean hasDamage = settings.has(SetSimulation.Feature.DAMAGE);
     SetPlan drawn = SetPlan.draw(random, settings.members());
-    SetPlan plan = hasDamage ? drawn.withLongLog() : drawn;
+    SetPlan plan = hasDamage ? drawn.forDamage(settings.seed()) : drawn;
     this.timeline = new Timeline(random(random.nextLong()), trace);
     this.nodes = random(random.nextLong());
     this.network = new SimNetwork(timeline, random(random.nextLong()), coverage, votes);

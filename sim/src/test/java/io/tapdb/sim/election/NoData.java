@@ -7,6 +7,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
@@ -14,7 +15,6 @@ import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.DataPlane;
-import io.tapdb.replica.sync.ResyncSource;
 import java.util.List;
 
 /** The data plane of a member without data: every request completes at once. */

@@ -133,7 +133,7 @@ class HealingTest {
     insert(DOCUMENTS);
     OpTime acknowledged = second.last();
     primary.kill();
-    scrubFinds(second);
+    loseStore(second);
     set.isolate(third, false);
     awaitHealed(second);
     assertThat(acknowledged.isAfter(second.last())).isFalse();
@@ -163,7 +163,9 @@ class HealingTest {
     insert(DOCUMENTS);
     for (TestMember each : set.members()) {
       assertThat(healing(each)).isEqualTo("noSource");
-      assertThat(each.ok("admin", "{replSetHealth: 1}").toString()).contains("restore a backup");
+      assertThat(each.ok("admin", "{replSetHealth: 1}").toString())
+          .contains("run scrub")
+          .doesNotContain("restore");
       assertThat(firstError(each)).isNull();
     }
     second.kill();

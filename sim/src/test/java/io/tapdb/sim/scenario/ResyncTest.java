@@ -209,6 +209,45 @@ class ResyncTest {
   }
 
   @Test
+  void aMemberThatWritesWaitForOrThatLacksRoomIsRefused() {
+    try (TestSet set = filled(3, "")) {
+      TestMember primary = set.primary();
+      TestMember needed = secondary(set);
+      needed.roomForCopy(false);
+      assertThat(refusal(119, needed, RESYNC)).contains("room for 0 MiB");
+      needed.roomForCopy(true);
+      TestMember down = third(set, primary, needed);
+      down.kill();
+      assertThat(refusal(119, needed, RESYNC)).contains("majority", down.toString(), "force");
+      insert(set, "c", 100, 1, "{_id: #}");
+      recopy(set, needed, from(primary, true));
+    }
+  }
+
+  @Test
+  void aCopyIsNoSecondWitnessUntilAComparisonHasConfirmedIt() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember wrong = secondary(set);
+      TestMember right = set.primary();
+      TestMember copy = third(set, right, wrong);
+      assertThat(findings(compare(set))).isEmpty();
+      makeOdd(set, wrong);
+      recopy(set, copy, from(wrong, false));
+      copy.kill();
+      copy.restart();
+      set.advance(3000);
+      assertThat(findings(compare(set)).getFirst().get("text").string()).contains("No majority");
+
+      recopy(set, wrong, from(right, true));
+      recopy(set, copy, from(right, true));
+      assertThat(findings(compare(set))).isEmpty();
+      makeOdd(set, wrong);
+      assertThat(findings(compare(set)).getFirst().get("host").string())
+          .isEqualTo(wrong.toString());
+    }
+  }
+
+  @Test
   void withoutACopyTheOldDataServeAgainAfterARestartOrTwoMinutes() {
     try (TestSet set = filled(3, "")) {
       TestMember member = secondary(set);

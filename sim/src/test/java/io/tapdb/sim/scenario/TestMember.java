@@ -137,6 +137,10 @@ public final class TestMember {
     host.store().rot(how);
   }
 
+  void roomForCopy(boolean has) {
+    host.roomForCopy(has);
+  }
+
   MemoryDisk logDisk() {
     return host.logDisk();
   }

@@ -87,7 +87,7 @@ class PlantedBugsTest {
   @Test
   void aCopyThatIsNotVerifiedIsFound() {
     CopyRule trusting = () -> false;
-    assertFoundWithDamage(3, SafetyRules.SOUND.with(trusting), "Fault");
+    assertFoundWithDamage(5, SafetyRules.SOUND.with(trusting), "Fault");
   }
 
   private static void assertFoundWithDamage(long lastKnown, SafetyRules rules, String invariant) {

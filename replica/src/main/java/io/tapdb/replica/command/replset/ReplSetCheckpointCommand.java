@@ -3,6 +3,7 @@ package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
 import io.tapdb.replica.command.CommandSpec;
@@ -11,6 +12,7 @@ import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.sync.CheckpointRequests;
 import io.tapdb.replica.sync.Checkpoints;
+import io.tapdb.replica.sync.OpTimeField;
 import java.io.IOException;
 import java.util.Set;
 
@@ -32,6 +34,7 @@ public final class ReplSetCheckpointCommand extends Command {
           CheckpointRequests.DIGEST,
           CheckpointRequests.READ,
           CheckpointRequests.VERIFY,
+          CheckpointRequests.ENTRY,
           CheckpointRequests.KEEP,
           CheckpointRequests.CLOSE,
           CheckpointRequests.FILE,
@@ -62,6 +65,8 @@ public final class ReplSetCheckpointCommand extends Command {
       } else if (arguments.has(CheckpointRequests.VERIFY)) {
         checkpoints.verify(arguments.requiredString(CheckpointRequests.VERIFY));
         invocation.replyOk();
+      } else if (arguments.has(CheckpointRequests.ENTRY)) {
+        invocation.reply(CheckpointRequests.content(checkpoints.entry(entry(invocation))));
       } else if (arguments.has(CheckpointRequests.KEEP)) {
         checkpoints.keep(arguments.number(CheckpointRequests.KEEP, 0));
         invocation.replyOk();
@@ -74,6 +79,14 @@ public final class ReplSetCheckpointCommand extends Command {
       throw new TapdbException(
           ErrorCode.OPERATION_FAILED, "the checkpoint cannot be read: " + failed.getMessage());
     }
+  }
+
+  private static OpTime entry(Invocation invocation) {
+    OpTime asked = OpTimeField.read(invocation.command().get(CheckpointRequests.ENTRY));
+    if (asked == null) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "'entry' must be an optime");
+    }
+    return asked;
   }
 
   /** The host without the port, which changes with each connection. */

@@ -3,6 +3,7 @@ package io.tapdb.replica.command.replset;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Command;
@@ -10,16 +11,18 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.identity.Action;
-import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.node.NodeContext;
+import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.OplogQuery;
-import io.tapdb.replica.sync.Soundness;
+import io.tapdb.replica.sync.Standings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 
-/** Tells another member which of some entries are in the oplog of this one. */
+/** Tells another member which of some entries are in the oplog of this one, and how fit it is. */
 public final class ReplSetHasEntriesCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of(
@@ -30,13 +33,11 @@ public final class ReplSetHasEntriesCommand extends Command {
           .runsOn(RunsOn.ANY_MEMBER)
           .build();
 
-  private final NodeData data;
-  private final Membership member;
+  private final NodeContext node;
 
-  public ReplSetHasEntriesCommand(NodeData data, Membership member) {
+  public ReplSetHasEntriesCommand(NodeContext node) {
     super(SPEC);
-    this.data = data;
-    this.member = member;
+    this.node = node;
   }
 
   @Override
@@ -48,9 +49,20 @@ public final class ReplSetHasEntriesCommand extends Command {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "at most " + OplogQuery.MAX + " entries can be asked for at once");
     }
+    NodeData data = node.data();
+    SetView view = node.member().view();
+    boolean isSurvey = OplogQuery.isSurvey(invocation.command());
     try {
+      DocWriter reply =
+          OplogQuery.answer(
+              data.oplog(),
+              isSurvey ? OplogQuery.readable(data.oplog(), asked) : asked,
+              node.member().rollbackId());
+      String self = view.self().map(member -> member.host().toString()).orElse("");
+      DamageFinding.of(self, data.damage().all(), node.healing())
+          .ifPresent(finding -> DamageFinding.write(finding, reply));
       invocation.reply(
-          Soundness.of(data).addTo(OplogQuery.answer(data.oplog(), asked, member.rollbackId())));
+          Standings.write(Standings.of(data, view.core(), node.clock().nanos()), reply));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

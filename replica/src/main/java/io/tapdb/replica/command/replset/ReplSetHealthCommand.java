@@ -29,12 +29,17 @@ import io.tapdb.replica.link.report.LinkHealth;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.sync.MemberPoll;
+import io.tapdb.replica.sync.OplogQuery;
 import io.tapdb.replica.sync.PeerCalls;
 import io.tapdb.replica.sync.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Lists the problems of the set: those that this member sees, and those that its primary does. */
 public final class ReplSetHealthCommand extends SetCommand {
@@ -44,12 +49,15 @@ public final class ReplSetHealthCommand extends SetCommand {
   /** Asks for a member's own findings, so that two who take each other for the primary stop. */
   private static final Value OWN = Value.of("own");
 
-  /** The primary may itself wait half a second for a member. */
-  private static final long PRIMARY_MILLIS = 1000;
+  private static final long MEMBER_MILLIS = 500;
+
+  /** The primary may itself wait for a member. */
+  private static final long PRIMARY_MILLIS = 2 * MEMBER_MILLIS;
 
   private final NodeContext node;
   private final LinkHealth links;
   private final Comparison comparison;
+  private final Peers peers;
   private final PeerCalls calls;
 
   public ReplSetHealthCommand(
@@ -62,17 +70,18 @@ public final class ReplSetHealthCommand extends SetCommand {
     this.node = node;
     this.links = links;
     this.comparison = comparison;
+    this.peers = peers;
     this.calls = new PeerCalls(peers, node.workers());
   }
 
   @Override
   void run(Invocation invocation, Arguments arguments) {
     boolean asks = !arguments.first().sameBytes(OWN);
-    links.find(
-        ofLinks -> {
+    poll(
+        polled -> {
           SetView view = member().view();
           ComparisonReport compared = comparison.report();
-          HealthReport own = examine(view, ofLinks, compared);
+          HealthReport own = examine(view, polled, compared);
           Consumer<HealthReport> done =
               report ->
                   invocation.reply(
@@ -82,6 +91,38 @@ public final class ReplSetHealthCommand extends SetCommand {
           } else {
             done.accept(own);
           }
+        });
+  }
+
+  /** Finds what only other members can tell. Both polls may wait for one, so they run together. */
+  private void poll(Consumer<List<Finding>> done) {
+    List<Finding> ofLinks = new CopyOnWriteArrayList<>();
+    List<Finding> ofDamage = new CopyOnWriteArrayList<>();
+    AtomicInteger running = new AtomicInteger(2);
+    Runnable ended =
+        () -> {
+          if (running.decrementAndGet() == 0) {
+            done.accept(Stream.concat(ofDamage.stream(), ofLinks.stream()).toList());
+          }
+        };
+    SetView view = member().view();
+    if (view.state() == MemberState.PRIMARY) {
+      MemberPoll.ask(
+          peers,
+          view,
+          OplogQuery.survey(List.of()),
+          MEMBER_MILLIS,
+          answers -> {
+            answers.forEach(each -> ofDamage.addAll(DamageFinding.in(each)));
+            node.workers().execute(ended);
+          });
+    } else {
+      ended.run();
+    }
+    links.find(
+        found -> {
+          ofLinks.addAll(found);
+          ended.run();
         });
   }
 
@@ -104,7 +145,7 @@ public final class ReplSetHealthCommand extends SetCommand {
         });
   }
 
-  private HealthReport examine(SetView view, List<Finding> ofLinks, ComparisonReport compared) {
+  private HealthReport examine(SetView view, List<Finding> polled, ComparisonReport compared) {
     Progress progress = member().progress();
     Symptoms seen =
         new Symptoms(
@@ -120,7 +161,7 @@ public final class ReplSetHealthCommand extends SetCommand {
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
     String self = view.self().map(member -> member.host().toString()).orElse("");
     DamageFinding.of(self, node.data().damage().all(), node.healing()).ifPresent(findings::add);
-    findings.addAll(ofLinks);
+    findings.addAll(polled);
     findings.addAll(compared.problems());
     if (view.state().isReadable()) {
       var unused =
@@ -131,7 +172,9 @@ public final class ReplSetHealthCommand extends SetCommand {
                     checkAccounts(findings);
                   });
     }
-    List<Finding> warnings = new ArrayList<>();
+    List<Finding> warnings =
+        new ArrayList<>(findings.stream().filter(DamageFinding::isHarmless).toList());
+    findings.removeIf(DamageFinding::isHarmless);
     node.exposure().map(Exposure::finding).ifPresent(warnings::add);
     warnings.addAll(IssuerFindings.of(node.access().settings()));
     warnings.addAll(compared.warnings());

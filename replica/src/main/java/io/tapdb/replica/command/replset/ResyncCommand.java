@@ -8,11 +8,12 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
+import io.tapdb.replica.data.Condition;
+import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.WriteLock;
 import io.tapdb.replica.port.SetView;
-import io.tapdb.replica.sync.ResyncSource;
 import java.util.Set;
 
 /** Has a member replace its data by those of another, and does not wait for the copy. */
@@ -20,14 +21,16 @@ public final class ResyncCommand extends SetCommand {
   private static final Set<String> FIELDS = Set.of("from", "force");
 
   private final WriteLock writeLock;
+  private final Condition condition;
 
-  public ResyncCommand(Membership member, WriteLock writeLock) {
+  public ResyncCommand(Membership member, WriteLock writeLock, Condition condition) {
     super(
         CommandSpec.of("resync", "replaces the data of this member by a copy of another's")
             .needs(Action.RESYNC.onCluster()),
         FIELDS,
         member);
     this.writeLock = writeLock;
+    this.condition = condition;
   }
 
   @Override
@@ -42,7 +45,9 @@ public final class ResyncCommand extends SetCommand {
       throw new TapdbException(
           ErrorCode.INVALID_OPTIONS, "'force' needs 'from', the member whose data are right");
     }
-    if (!view.state().isReadable() && view.state() != MemberState.RECOVERING) {
+    if (!view.state().isReadable()
+        && view.state() != MemberState.RECOVERING
+        && !waitsForSource(view)) {
       throw new TapdbException(
           ErrorCode.NOT_PRIMARY_OR_SECONDARY,
           "a member in the state " + view.state() + " cannot be recopied");
@@ -53,6 +58,11 @@ public final class ResyncCommand extends SetCommand {
           "the files of this member are locked; run fsyncUnlock first");
     }
     member().resync(new ResyncSource(from, force), answer(invocation, "from"));
+  }
+
+  /** Whether damage has left this member without data, and only an operator can name a source. */
+  private boolean waitsForSource(SetView view) {
+    return view.state() == MemberState.STARTUP2 && condition.isLost();
   }
 
   private static HostPort other(SetView view, String text) {

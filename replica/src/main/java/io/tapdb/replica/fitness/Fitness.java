@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.fitness;
+
+import io.tapdb.replica.fitness.HealingState.Step;
+import io.tapdb.replica.fitness.Situation.LogState;
+import io.tapdb.replica.fitness.Situation.Peer;
+import io.tapdb.replica.fitness.Verdict.Duty;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what a member with damaged files does, and whether an operator may recopy one. ADR 44 has
+ * these rules as a table.
+ *
+ * <p>A member that can still serve leaves in two steps. It first announces that, and goes only if
+ * the answers that it gets afterwards still let the set spare it. So of two members that leave at
+ * once, at least one knows of the other; the one with the higher id gives way.
+ */
+public final class Fitness {
+  private Fitness() {}
+
+  /** How willingly a member is primary. */
+  public enum Lead {
+    WILLINGLY,
+    AS_LAST_RESORT,
+    NEVER
+  }
+
+  /**
+   * The part of a member in elections. One whose data change no more is never elected; it stays
+   * primary until a verdict knows of a successor.
+   */
+  public static Lead lead(Verdict verdict, boolean isStuck, boolean isPrimary) {
+    if (isStuck && !isPrimary) {
+      return Lead.NEVER;
+    }
+    return switch (verdict.duty()) {
+      case SERVES -> Lead.WILLINGLY;
+      case SERVES_AS_LAST_RESORT -> Lead.AS_LAST_RESORT;
+      case ONLY_READS, STANDS_ASIDE -> Lead.NEVER;
+    };
+  }
+
+  /**
+   * What a node without other members does about damage.
+   *
+   * @param log the state of its oplog
+   */
+  public static HealingState alone(boolean hasDamagedStore, boolean isStuck, LogState log) {
+    return hasDamagedStore || isStuck ? Advice.lastCopy(isStuck) : Advice.ofEntries(log);
+  }
+
+  /**
+   * Whether all damage is in entries that a flush makes dispensable, so no other member matters.
+   */
+  public static boolean isAboutEntriesOnly(Situation.Own own) {
+    return !own.hasDamagedStore() && !own.isStuck();
+  }
+
+  /** Decides for a member that knows of damage in a store or in its oplog. */
+  public static Verdict ofDamaged(Situation now) {
+    if (isAboutEntriesOnly(now.own()) && !now.self().isArbiter()) {
+      // a change stream resumes on the primary, so only another primary lets it go on
+      Duty duty = now.own().hasFailedReaders() ? Duty.SERVES_AS_LAST_RESORT : Duty.SERVES;
+      return Verdict.staying(duty, Advice.ofEntries(now.own().log().state()));
+    }
+    Sources sources = new Sources(now);
+    Optional<Repair> repair = sources.forDamage(peer -> !now.isDivergent(peer));
+    if (repair.isEmpty()) {
+      HealingState waiting =
+          sources
+              .forDamage(peer -> true)
+              .map(wrong -> Advice.sourceDiffers(now, wrong.source()))
+              .orElseGet(() -> Advice.noSource(now));
+      return Verdict.staying(
+          withoutSource(now), now.limits().allowed() == 0 ? Advice.OFF : waiting);
+    }
+    HealingState next = stateFor(now, repair.get());
+    Optional<Repair> due = repair.filter(found -> next.step() == Step.COPYING);
+    if (!now.canServe()) {
+      return new Verdict(Duty.STANDS_ASIDE, due.isPresent(), next, due);
+    }
+    return next.step() == Step.OFF ? Verdict.staying(Duty.SERVES, next) : leave(now, next, due);
+  }
+
+  /** A primary whose data change no more is better than none, but worse than any other. */
+  private static Duty withoutSource(Situation now) {
+    if (now.own().hasJustStarted()) {
+      return Duty.STANDS_ASIDE;
+    }
+    boolean isReplaceable = now.own().isStuck() && now.peers().stream().anyMatch(Need::canSucceed);
+    return isReplaceable ? Duty.ONLY_READS : Duty.SERVES;
+  }
+
+  private static HealingState stateFor(Situation now, Repair repair) {
+    Situation.Limits limits = now.limits();
+    if (limits.allowed() == 0) {
+      return Advice.OFF;
+    }
+    if (limits.spent() >= limits.allowed()) {
+      return Advice.TOO_OFTEN;
+    }
+    if (repair.bytes() > limits.roomBytes()) {
+      return Advice.noRoom(repair, limits.roomBytes());
+    }
+    return repair.promised() == null ? Advice.unknownPromises(now) : Advice.copying(repair);
+  }
+
+  /** Takes a member out that could go on serving, if the set can spare it. */
+  private static Verdict leave(Situation now, HealingState next, Optional<Repair> due) {
+    boolean hasAnnounced = now.own().standing().announced();
+    Need need = Need.of(now);
+    if (need != Need.NONE) {
+      int self = now.view().selfId();
+      boolean goesFirst =
+          hasAnnounced
+              && Need.among(now, peer -> !peer.standing().announced() || peer.member().id() > self)
+                  == Need.NONE;
+      HealingState waiting = due.isPresent() ? Advice.needed(now, need) : next;
+      return new Verdict(Duty.SERVES_AS_LAST_RESORT, goesFirst, waiting, Optional.empty());
+    }
+    if (hasAnnounced || (now.own().isAside() && due.isEmpty())) {
+      return new Verdict(Duty.STANDS_ASIDE, due.isPresent(), next, due);
+    }
+    Duty meanwhile = now.own().isAside() ? Duty.STANDS_ASIDE : Duty.SERVES;
+    return new Verdict(meanwhile, true, HealingState.NONE, Optional.empty());
+  }
+
+  /**
+   * The answer to an operator's {@code resync}.
+   *
+   * @param refusal why there is no repair
+   */
+  public record Permission(Optional<Repair> repair, String refusal) {
+    private static Permission refused(String why) {
+      return new Permission(Optional.empty(), why);
+    }
+  }
+
+  /**
+   * Decides about {@code resync}, for a member that has announced to leave. A set that never has a
+   * member to spare for its majority can be recopied no other way, so that need does not count.
+   */
+  public static Permission ofResync(Situation now, ResyncSource wanted) {
+    Optional<Repair> repair =
+        new Sources(now)
+            .forOperator(
+                peer ->
+                    wanted.names(peer.member()) && (wanted.isForced() || !now.isDivergent(peer)));
+    if (repair.isEmpty()) {
+      return Permission.refused(whyNoSource(now, wanted));
+    }
+    Need need = now.canServe() ? Need.of(now) : Need.NONE;
+    if (need == Need.PRIMARY && now.leads()) {
+      return Permission.refused(Advice.lack(need));
+    }
+    boolean hasPrimary = now.view().role().primaryId() != -1;
+    if (need == Need.MAJORITY && !need.isLasting(now) && !wanted.isForced() && hasPrimary) {
+      return Permission.refused(
+          Advice.lack(need)
+              + ". Wait for "
+              + Advice.hosts(Advice.missed(now, need))
+              + ", or name the source in 'from' and add force: true");
+    }
+    HealingState state =
+        repair.get().bytes() > now.limits().roomBytes()
+            ? Advice.noRoom(repair.get(), now.limits().roomBytes())
+            : Advice.unknownPromises(now);
+    return state.step() == Step.NO_ROOM || repair.get().promised() == null
+        ? Permission.refused(state.explanation())
+        : new Permission(repair, "");
+  }
+
+  /** The verdict for a member that an operator may recopy. */
+  public static Verdict ofPermitted(Repair repair) {
+    return new Verdict(Duty.STANDS_ASIDE, true, Advice.copying(repair), Optional.of(repair));
+  }
+
+  private static String whyNoSource(Situation now, ResyncSource wanted) {
+    List<Peer> divergent =
+        now.peers().stream()
+            .filter(each -> wanted.names(each.member()) && now.isDivergent(each))
+            .toList();
+    if (!divergent.isEmpty() && !wanted.isForced()) {
+      return "a comparison has found that "
+          + Advice.hosts(divergent.stream().map(Peer::member).toList())
+          + " may have wrong data, and no other source is in reach. If you know that a member is"
+          + " right, name it in 'from' and add force: true";
+    }
+    return wanted.host() == null
+        ? "no other member with intact data is in reach, so this may be the last copy"
+        : wanted.host() + " is out of reach, damaged, or too far behind to be copied";
+  }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.fitness;
+
+import io.tapdb.election.config.Member;
+import io.tapdb.replica.fitness.Situation.Peer;
+import io.tapdb.replica.fitness.Standing.Service;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** What a set would lack without one of its members. */
+enum Need {
+  NONE,
+  /** No other member could be primary. */
+  PRIMARY,
+  /** The others are too few for a write to reach a majority. */
+  MAJORITY;
+
+  /** Writes would wait for a member that is further behind, as flow control does by default. */
+  private static final long MAX_LAG_SECONDS = 10;
+
+  /** The need for this member. Those that have announced to leave count as gone. */
+  static Need of(Situation now) {
+    return among(now, peer -> !peer.standing().announced());
+  }
+
+  /** The need for this member if only these others stay. */
+  static Need among(Situation now, Predicate<Peer> stays) {
+    List<Peer> present =
+        now.peers().stream().filter(stays).filter(each -> helps(now, each)).toList();
+    if (now.self().isElectable() && present.stream().noneMatch(Need::canSucceed)) {
+      return PRIMARY;
+    }
+    long voters = present.stream().map(Peer::member).filter(Member::isDataVoter).count();
+    return now.self().isDataVoter() && voters < now.config().writeMajority() ? MAJORITY : NONE;
+  }
+
+  /** Whether the set has this need even when all its members are well. */
+  boolean isLasting(Situation now) {
+    return switch (this) {
+      case NONE -> false;
+      case PRIMARY -> now.config().electable().size() == 1;
+      case MAJORITY -> now.config().dataVoters().size() <= now.config().writeMajority();
+    };
+  }
+
+  /** Whether another member can be counted on to acknowledge writes promptly. */
+  static boolean helps(Situation now, Peer peer) {
+    Service service = peer.standing().service();
+    return (service == Service.FULL || service == Service.ACKNOWLEDGES)
+        && now.own().log().last().seconds() - peer.last().seconds() <= MAX_LAG_SECONDS;
+  }
+
+  static boolean canSucceed(Peer peer) {
+    return peer.member().isElectable() && peer.standing().service() == Service.FULL;
+  }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.sync;
+
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import io.tapdb.election.message.MemberState;
+import io.tapdb.election.view.CoreView;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.data.Condition;
+import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.DamagedEntries;
+import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.Standing;
+import io.tapdb.replica.fitness.Standing.Service;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Finds the {@link Standing} of this member, and carries it in the answer to an {@link OplogQuery}.
+ */
+public final class Standings {
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private Standings() {}
+
+  /** That of this member, at that time of its steady clock. */
+  public static Standing of(NodeData data, CoreView view, long nowNanos) {
+    Oplog log = data.oplog();
+    Condition condition = data.condition();
+    DamagedEntries entries = data.maintenance().damagedEntries();
+    return new Standing(
+        new Standing.Store(
+            data.damage().has(Damage.Kind.STORE), data.engine().flushed(), data.storeBytes()),
+        new Standing.Log(
+            condition.lost().contains(Damage.Kind.OPLOG) || !entries.areBehindStore(),
+            entries.intactFrom().orElse(log.last()),
+            // a member that is catching up may have begun with an empty disk
+            log.isEmpty()
+                || condition.promised().isAfter(log.last())
+                || !view.role().state().isReadable()),
+        service(data, view.role(), nowNanos / NANOS_PER_MILLI),
+        condition.verdict().announces(),
+        condition.odd());
+  }
+
+  private static Service service(NodeData data, CoreView.Role role, long nowMillis) {
+    if (data.condition().isStuck()) {
+      return Service.STUCK;
+    }
+    boolean isReadable = role.state().isReadable();
+    if (data.maintenance().isDiskFull()
+        || role.tooStale()
+        || !(isReadable || role.state() == MemberState.RECOVERING)) {
+      return Service.NONE;
+    }
+    boolean isFrozen = role.frozenUntil() > 0 && role.frozenUntil() > nowMillis;
+    return isReadable && !isFrozen && !data.condition().verdict().isAside()
+        ? Service.FULL
+        : Service.ACKNOWLEDGES;
+  }
+
+  /** Adds the fields of a standing; all that 0.8.0 reads keep their meaning. */
+  public static DocWriter write(Standing standing, DocWriter reply) {
+    reply
+        .put("storeDamaged", standing.store().isDamaged())
+        .put("storeBytes", standing.store().bytes())
+        .put("logDamaged", standing.log().isDamaged())
+        .put("owes", standing.log().owes())
+        .put("stuck", standing.service() == Service.STUCK)
+        .put("service", standing.service().name())
+        .put("announced", standing.announced())
+        .putTexts("odd", standing.divergent());
+    OpTimeField.put(reply, "storeAt", standing.store().at());
+    return OpTimeField.put(reply, "intactFrom", standing.log().intactFrom());
+  }
+
+  /**
+   * Reads the standing of another member.
+   *
+   * @param seen its state in its last heartbeat, for what earlier releases do not tell
+   */
+  static Standing read(Doc reply, MemberState seen) {
+    Value bytes = reply.get("storeBytes");
+    return new Standing(
+        new Standing.Store(
+            isSet(reply, "storeDamaged"),
+            opTime(reply, "storeAt"),
+            bytes.isNumber() ? Numbers.toLong(bytes) : Standing.Store.UNKNOWN),
+        new Standing.Log(
+            isSet(reply, "logDamaged"),
+            opTime(reply, "intactFrom"),
+            isSet(reply, "owes") || (!reply.has("service") && !seen.isReadable())),
+        service(reply, seen),
+        isSet(reply, "announced"),
+        reply.get("odd").isArray() ? reply.get("odd").doc().values(Value::string) : List.of());
+  }
+
+  private static Service service(Doc reply, MemberState seen) {
+    for (Service each : Service.values()) {
+      if (reply.get("service").sameBytes(Value.of(each.name()))) {
+        return each;
+      }
+    }
+    if (!seen.isReadable()) {
+      return Service.NONE;
+    }
+    return isSet(reply, "stuck") ? Service.STUCK : Service.FULL;
+  }
+
+  private static boolean isSet(Doc reply, String name) {
+    return reply.get(name).sameBytes(Value.TRUE);
+  }
+
+  private static OpTime opTime(Doc reply, String name) {
+    return Objects.requireNonNullElse(OpTimeField.read(reply.get(name)), OpTime.NULL);
+  }
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.fitness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.election.config.ConfigVersion;
+import io.tapdb.election.config.HostPort;
+import io.tapdb.election.config.Member;
+import io.tapdb.election.config.MemberOptions;
+import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.message.MemberState;
+import io.tapdb.election.view.CoreView;
+import io.tapdb.election.view.CoreView.LeaderPhase;
+import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.Situation.LogState;
+import io.tapdb.replica.fitness.Standing.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Goal: the decision follows its table. A row describes the members a, b and c in words; b decides.
+ */
+class FitnessTest {
+  private static final OpTime FIRST = at(10);
+  private static final OpTime FLUSHED = at(90);
+  private static final OpTime LAST = at(100);
+  private static final long BYTES = 1000;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # a              | b                          | c               | duty                  | announces | healing         | repair
+          fit              | store                      | fit             | SERVES                | true      | none            |
+          fit              | store announced            | fit             | STANDS_ASIDE          | true      | copying         | STORE a
+          fit              | store announced damagedLog | fit             | STANDS_ASIDE          | true      | copying         | BOTH a
+          fit              | store announced oldEntries | fit             | STANDS_ASIDE          | true      | copying         | STORE a
+          # the set needs it
+          fit              | store announced            | down            | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          fit              | store announced            | lagging         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          fit              | store announced            | copying         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          fit              | store announced            | arbiter         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          passive          | store announced            | passive         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          aside            | store announced            | passive         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          passive          | store aside spent          | arbiter         | SERVES_AS_LAST_RESORT | false     | tooOften        |
+          fit              | store announced            | store aside     | STANDS_ASIDE          | true      | copying         | STORE a
+          passive          | store stuck                | arbiter         | STANDS_ASIDE          | true      | copying         | STORE a
+          # two at once
+          store announced  | store announced            | fit             | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          fit              | store announced            | store announced | SERVES_AS_LAST_RESORT | true      | neededBySet     |
+          fit              | store                      | store announced | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          # it may not copy
+          fit              | store announced full       | fit             | STANDS_ASIDE          | false     | noRoom          |
+          fit              | store aside spent          | fit             | STANDS_ASIDE          | false     | tooOften        |
+          fit              | store aside spent announced| down            | SERVES_AS_LAST_RESORT | false     | tooOften        |
+          fit              | store aside                | fit             | STANDS_ASIDE          | true      | none            |
+          fit              | store off                  | fit             | SERVES                | false     | off             |
+          # sources
+          divergent        | store announced            | fit             | STANDS_ASIDE          | true      | copying         | STORE c
+          divergent        | store stuck                | down            | ONLY_READS            | false     | sourceDiffers   |
+          divergent        | lostLog stuck              | down            | ONLY_READS            | false     | sourceDiffers   |
+          store            | store                      | store           | SERVES                | false     | noSource        |
+          down             | store started              | down            | STANDS_ASIDE          | false     | noSource        |
+          # the oplog alone
+          fit              | oldEntries                 | fit             | SERVES                | false     | notNeeded       |
+          fit              | oldEntries readers         | fit             | SERVES_AS_LAST_RESORT | false     | notNeeded       |
+          fit              | damagedLog                 | fit             | SERVES                | false     | flushing        |
+          store            | lostLog stuck full         | store           | STANDS_ASIDE          | true      | copying         | OPLOG a
+          old              | lostLog stuck              | old             | STANDS_ASIDE          | true      | copying         | BOTH a
+          fit              | lostLog stuck              | down            | STANDS_ASIDE          | false     | unknownPromises |
+          """)
+  void aDamagedMemberFollowsTheTable(
+      String a,
+      String b,
+      String c,
+      Verdict.Duty duty,
+      boolean announces,
+      String healing,
+      String repair) {
+    Verdict verdict = Fitness.ofDamaged(situation(a, b, c));
+    assertThat(verdict.duty()).isEqualTo(duty);
+    assertThat(verdict.announces()).isEqualTo(announces);
+    assertThat(verdict.healing().step()).hasToString(healing);
+    assertThat(verdict.repair().map(each -> each.scope() + " " + each.source().host().host()))
+        .isEqualTo(Optional.ofNullable(repair));
+    assertThat(verdict.healing().explanation()).doesNotContain("restore", "force");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # a               | b       | c       | forced | refusal
+          primary           | fit     | fit     | false  |
+          primary           | fit     | arbiter | false  |
+          primary           | fit     | down    | false  | majority
+          primary           | fit     | down    | true   |
+          primary           | full    | fit     | true   | room
+          primary divergent | fit     | arbiter | false  | may have wrong data
+          primary divergent | fit     | arbiter | true   |
+          passive           | primary | passive | true   | take over
+          store             | fit     | down    | false  | last copy
+          """)
+  void resyncFollowsTheTable(String a, String b, String c, boolean forced, String refusal) {
+    Fitness.Permission permission =
+        Fitness.ofResync(situation(a, b, c), new ResyncSource(null, forced));
+    assertThat(permission.repair().isPresent()).isEqualTo(refusal == null);
+    assertThat(permission.refusal()).contains(refusal == null ? "" : refusal);
+  }
+
+  private static OpTime at(long seconds) {
+    return new OpTime(seconds << 32, 1);
+  }
+
+  private static Situation situation(String... described) {
+    List<Member> members = new ArrayList<>();
+    List<Situation.Peer> peers = new ArrayList<>();
+    List<String> divergent = new ArrayList<>();
+    int primary = -1;
+    for (int id = 0; id < described.length; id++) {
+      Set<String> is = Set.of(described[id].split(" "));
+      Member member = Member.of(id, new HostPort(Character.toString('a' + id), 1), options(is));
+      members.add(member);
+      primary = is.contains("primary") ? id : primary;
+      if (is.contains("divergent")) {
+        divergent.add(member.host().toString());
+      }
+      if (id != 1 && !is.contains("down") && !is.contains("arbiter")) {
+        OpTime last = is.contains("lagging") ? at(80) : LAST;
+        peers.add(
+            new Situation.Peer(
+                member, standing(is, List.of()), FIRST, last, List.of(FLUSHED, last), false));
+      }
+    }
+    Set<String> is = Set.of(described[1].split(" "));
+    CoreView.Role role =
+        primary == 1
+            ? new CoreView.Role(MemberState.PRIMARY, 1, 1, 1, LeaderPhase.WRITABLE, 0, 0, 0, false)
+            : new CoreView.Role(
+                MemberState.SECONDARY, 1, primary, primary, LeaderPhase.NONE, 0, 0, 0, false);
+    SetConfig first = SetConfig.of("rs", members);
+    SetConfig config =
+        new SetConfig("rs", new ConfigVersion(1, 1), members, first.settings(), true);
+    return new Situation(
+        new CoreView(Optional.of(config), 1, role, List.of(), null),
+        own(is, divergent),
+        new Situation.Limits(
+            is.contains("off") ? 0 : 3,
+            is.contains("spent") ? 3 : 0,
+            is.contains("full") ? BYTES - 1 : BYTES),
+        peers);
+  }
+
+  private static MemberOptions options(Set<String> is) {
+    return is.contains("arbiter")
+        ? MemberOptions.ARBITER
+        : MemberOptions.ORDINARY.withPriority(is.contains("passive") ? 0 : 1);
+  }
+
+  private static Situation.Own own(Set<String> is, List<String> divergent) {
+    LogState intact = is.contains("oldEntries") ? LogState.DAMAGED_BEHIND_STORE : LogState.INTACT;
+    return new Situation.Own(
+        standing(is, divergent),
+        is.contains("lostLog")
+            ? new Situation.OwnLog(LogState.LOST, OpTime.NULL, OpTime.NULL, OpTime.NULL)
+            : new Situation.OwnLog(
+                is.contains("damagedLog") ? LogState.DAMAGED : intact, FIRST, LAST, LAST),
+        false,
+        is.contains("aside"),
+        is.contains("started"),
+        is.contains("readers"));
+  }
+
+  private static Standing standing(Set<String> is, List<String> divergent) {
+    return new Standing(
+        new Standing.Store(
+            is.contains("store"), FLUSHED, is.contains("old") ? Standing.Store.UNKNOWN : BYTES),
+        new Standing.Log(is.contains("damagedLog"), OpTime.NULL, false),
+        service(is),
+        is.contains("announced"),
+        divergent);
+  }
+
+  private static Service service(Set<String> is) {
+    if (is.contains("stuck")) {
+      return Service.STUCK;
+    }
+    if (is.contains("copying")) {
+      return Service.NONE;
+    }
+    return is.contains("aside") ? Service.ACKNOWLEDGES : Service.FULL;
+  }
+}
