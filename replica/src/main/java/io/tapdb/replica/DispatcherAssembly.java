@@ -27,6 +27,7 @@ import io.tapdb.replica.command.SearchLagStep;
 import io.tapdb.replica.command.SessionStep;
 import io.tapdb.replica.command.Step;
 import io.tapdb.replica.command.Steps;
+import io.tapdb.replica.command.StreamArrival;
 import io.tapdb.replica.command.TicketStep;
 import io.tapdb.replica.command.TransactionStep;
 import io.tapdb.replica.command.document.JobStep;
@@ -64,7 +65,13 @@ public final class DispatcherAssembly {
             node.bugs());
     Steps steps = new Steps(steps(node, commands, queue), node.bugs());
     return new CommandDispatcher(
-        node.limits(), node.operations(), node.counters(), queue, steps, end);
+        node.limits(),
+        node.operations(),
+        node.counters(),
+        new StreamArrival(node.data()),
+        queue,
+        steps,
+        end);
   }
 
   /** The steps in their order. Those that only a set needs are left out on a standalone node. */

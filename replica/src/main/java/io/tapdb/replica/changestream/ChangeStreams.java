@@ -61,13 +61,18 @@ public final class ChangeStreams {
   }
 
   /** The timestamp after which a stream reads. */
-  private long begin(StreamRequest request) {
-    if (request.start() == StreamRequest.Start.NOW) {
-      // what readers see already is not new, even if it is not committed yet
-      return data.engine().published().timestamp();
-    }
+  private static long begin(StreamRequest request) {
     long place = request.from().timestamp();
     return request.needsEntry() ? place - 1 : place;
+  }
+
+  /** The first token of a new stream names no entry that could still be rolled back. */
+  private StreamRequest resumable(StreamRequest request) {
+    if (request.start() != StreamRequest.Start.NOW) {
+      return request;
+    }
+    ResumeToken now = now();
+    return now.isBefore(request.from()) ? request.withFrom(now) : request;
   }
 
   private static FindRequest.Options tailable(FindRequest.Options given) {
@@ -111,17 +116,17 @@ public final class ChangeStreams {
             place -> behindSilence(request.scope(), place),
             rules);
     // at once: the collection may change before the client asks for its first event
-    if (isBeforeOplog(request) && !rows.skipSilence() && rules.refusesGap()) {
+    if (isBeforeOplog(request, reader.at()) && !rows.skipSilence() && rules.refusesGap()) {
       throw StreamErrors.historyLost(request.from());
     }
     return rows;
   }
 
   /** No time lies before an oplog that has dropped nothing, but the token of an entry may. */
-  private boolean isBeforeOplog(StreamRequest request) {
+  private boolean isBeforeOplog(StreamRequest request, long begin) {
     Oplog log = data.history();
     return (request.needsEntry() || !log.hasFullHistory())
-        && Long.compareUnsigned(begin(request) + 1, log.first().timestamp()) < 0;
+        && Long.compareUnsigned(begin + 1, log.first().timestamp()) < 0;
   }
 
   /**
@@ -129,7 +134,7 @@ public final class ChangeStreams {
    *
    * @param asked the aggregation, for its options
    */
-  public ChangeStream open(StreamRequest request, AggregateRequest asked, Operation operation) {
+  public ChangeStream open(StreamRequest wanted, AggregateRequest asked, Operation operation) {
     if (since() == NOT_YET) {
       throw new TapdbException(
           ErrorCode.NOT_PRIMARY_OR_SECONDARY,
@@ -137,7 +142,8 @@ public final class ChangeStreams {
               + " or another member");
     }
 
-    Tail.Reader reader = tail.open(begin(request));
+    StreamRequest request = resumable(wanted);
+    Tail.Reader reader = tail.open(begin(wanted));
     // the first batch does not wait, and clients expect their acknowledged writes in it
     reader.demandStable();
     ChangeRows[] rows = new ChangeRows[1];

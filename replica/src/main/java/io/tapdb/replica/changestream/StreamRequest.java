@@ -31,7 +31,7 @@ public record StreamRequest(
 
   /** What the place of a stream is. */
   public enum Start {
-    /** None was named: it begins with what is written from now on. */
+    /** None was named: it begins with what is written after its request arrived. */
     NOW,
     AT_TIME,
     /** An earlier stream has reached it. */
@@ -42,6 +42,12 @@ public record StreamRequest(
   public StreamRequest resumedAt(ResumeToken place) {
     return new StreamRequest(
         scope, place, Start.RESUMED, form, fullDocument, before, expanded, raw, splits, stages);
+  }
+
+  /** The same stream with an earlier place. */
+  StreamRequest withFrom(ResumeToken place) {
+    return new StreamRequest(
+        scope, place, start, form, fullDocument, before, expanded, raw, splits, stages);
   }
 
   /** Whether events have documents that must be looked up. */

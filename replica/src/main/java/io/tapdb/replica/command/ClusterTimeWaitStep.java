@@ -47,17 +47,22 @@ public record ClusterTimeWaitStep(
 
   @Override
   public boolean pass(Invocation invocation, Steps.Rest rest) {
-    Value concern = invocation.command().get("readConcern");
-    long timestamp = concern.isDocument() ? timestamp(concern.doc()) : ANY_TIME;
+    long timestamp = awaitedBy(invocation.command());
     if (timestamp == ANY_TIME || invocation.clearance() == Clearance.ANONYMOUS) {
       return true;
     }
-    boolean exact = concern.doc().has("atClusterTime");
+    boolean exact = invocation.command().get("readConcern").doc().has("atClusterTime");
     if (!data.use(() -> pushTime(timestamp, exact))) {
       throw NodeData.dataUnavailable();
     }
     invocation.operation().checkForInterrupt();
     return new ParkedRead(invocation, rest, timestamp).isReady();
+  }
+
+  /** The timestamp for which a request waits; 0 for none. */
+  public static long awaitedBy(Doc command) {
+    Value concern = command.get("readConcern");
+    return concern.isDocument() ? timestamp(concern.doc()) : ANY_TIME;
   }
 
   private static long timestamp(Doc concern) {

@@ -35,6 +35,7 @@ public final class CommandDispatcher implements Dispatcher {
   private final OperationRegistry operations;
   private final RequestMemory memory;
   private final OpCounters counters;
+  private final StreamArrival arrival;
   private final RequestQueue queue;
   private final Steps steps;
   private final RequestEnd end;
@@ -43,6 +44,7 @@ public final class CommandDispatcher implements Dispatcher {
       Limits limits,
       OperationRegistry operations,
       OpCounters counters,
+      StreamArrival arrival,
       RequestQueue queue,
       Steps steps,
       RequestEnd end) {
@@ -50,6 +52,7 @@ public final class CommandDispatcher implements Dispatcher {
     this.operations = operations;
     this.memory = new RequestMemory(operations);
     this.counters = counters;
+    this.arrival = arrival;
     this.queue = queue;
     this.steps = steps;
     this.end = end;
@@ -64,6 +67,7 @@ public final class CommandDispatcher implements Dispatcher {
     int requestBytes = Math.max(bytes.length, database == null ? 0 : database.length());
     RunningOperation operation = operations.begin(connection, requestBytes);
     Invocation invocation = end.begin(operation, sink);
+    arrival.note(invocation, bytes);
     if (bytes.length <= WouldBlock.SHORT_BYTES) {
       begin(invocation, database, bytes);
       return operation;

@@ -44,6 +44,7 @@ public final class Invocation {
   private Command found;
   private ReplayedCommand replayed;
   private GenericFields fields;
+  private OpTime arrivedAt;
   private Clearance clearance = Clearance.UNRESTRICTED;
   private Supplier<ZoneId> serverZone = () -> ZoneOffset.UTC;
 
@@ -103,6 +104,15 @@ public final class Invocation {
   /** What it replays for {@code applyOps}; null for the request of a client. */
   public ReplayedCommand replayed() {
     return replayed;
+  }
+
+  void arrivedAt(OpTime published) {
+    arrivedAt = published;
+  }
+
+  /** The newest entry that readers saw then; null unless {@link StreamArrival} has noted it. */
+  public OpTime arrivedAt() {
+    return arrivedAt;
   }
 
   /** Says which command the request names; called before the first step. */

@@ -7,9 +7,11 @@ import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.changestream.ChangeStream;
 import io.tapdb.replica.changestream.ChangeStreams;
+import io.tapdb.replica.changestream.ResumeToken;
 import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.changestream.StreamErrors;
 import io.tapdb.replica.changestream.StreamRequest;
+import io.tapdb.replica.command.ClusterTimeWaitStep;
 import io.tapdb.replica.command.CursorReplies;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
@@ -17,6 +19,7 @@ import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpenCursor;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
@@ -45,12 +48,11 @@ public final class ChangeStreamOpening {
               + " --replSet and run rs.initiate()");
     }
     node.engine().listings().refuseView(request.namespace());
-    // reports errors of the request before it waits
-    var unused = ChangeStreamStage.parse(request, invocation, streams::now);
+    StreamRequest asked = ChangeStreamStage.parse(request, invocation, arrival(invocation));
     // a named reader asks for its own level, which includes this one
     if (ChangeStreamStage.reader(request) != null
         || node.levels().hasStored(FeatureLevel.CHANGE_STREAMS)) {
-      begin(invocation, request, batchSize);
+      begin(invocation, request, asked, batchSize);
       return;
     }
     node.levels()
@@ -61,20 +63,36 @@ public final class ChangeStreamOpening {
             () ->
                 invocation
                     .guarding(node.workers())
-                    .execute(() -> beginLater(invocation, request, batchSize)),
+                    .execute(() -> beginLater(invocation, request, asked, batchSize)),
             invocation::fail);
   }
 
-  private void beginLater(Invocation invocation, AggregateRequest request, int batchSize) {
-    if (!node.data().use(() -> begin(invocation, request, batchSize))) {
+  /**
+   * The place of a stream that names none. What readers saw when its request arrived is not new,
+   * even if it was not committed yet; nor is what its session has seen on another member.
+   */
+  private ResumeToken arrival(Invocation invocation) {
+    long arrived =
+        Objects.requireNonNullElse(invocation.arrivedAt(), node.engine().published()).timestamp();
+    long seen = ClusterTimeWaitStep.awaitedBy(invocation.command());
+    return Long.compareUnsigned(seen, arrived) > 0
+        ? ResumeToken.before(seen + 1)
+        : ResumeToken.behind(arrived);
+  }
+
+  private void beginLater(
+      Invocation invocation, AggregateRequest request, StreamRequest asked, int batchSize) {
+    if (!node.data().use(() -> begin(invocation, request, asked, batchSize))) {
       throw NodeData.dataUnavailable();
     }
   }
 
-  private void begin(Invocation invocation, AggregateRequest request, int batchSize) {
+  private void begin(
+      Invocation invocation, AggregateRequest request, StreamRequest asked, int batchSize) {
     invocation.showsCommittedOnly();
     try {
-      StreamRequest asked = ChangeStreamStage.parse(request, invocation, streams::now);
+      // a rollback, which stops the request, may have undone the place of its arrival
+      invocation.operation().checkForInterrupt();
       BiConsumer<QueryCursor, Signal> reply =
           (cursor, signal) ->
               replies.first(

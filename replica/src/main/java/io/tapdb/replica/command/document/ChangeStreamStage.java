@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** Reads the stage {@code $changeStream} and checks the pipeline that it begins. */
 final class ChangeStreamStage {
@@ -92,8 +91,7 @@ final class ChangeStreamStage {
    *
    * @param now the place of a stream that names none
    */
-  static StreamRequest parse(
-      AggregateRequest request, Invocation invocation, Supplier<ResumeToken> now) {
+  static StreamRequest parse(AggregateRequest request, Invocation invocation, ResumeToken now) {
     Doc stage = request.pipeline().doc().get("0").doc();
     if (stage.size() != 1) {
       throw new TapdbException(
@@ -134,12 +132,12 @@ final class ChangeStreamStage {
     }
   }
 
-  private StreamRequest stream(Supplier<ResumeToken> now) {
+  private StreamRequest stream(ResumeToken now) {
     StreamScope scope = scope();
     ResumeToken from = from();
     return new StreamRequest(
         scope,
-        from == null ? now.get() : from,
+        from == null ? now : from,
         from == null
             ? StreamRequest.Start.NOW
             : options.isGiven(START_AT) ? StreamRequest.Start.AT_TIME : StreamRequest.Start.RESUMED,

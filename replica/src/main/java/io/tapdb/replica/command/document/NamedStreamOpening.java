@@ -70,7 +70,6 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
     }
     NamedReaders readers = feeds.readers();
     readers.requirePrimary();
-    ResumeToken start = namesPlace() ? asked.from() : null;
     node.levels()
         .run(
             FeatureLevel.LINKS,
@@ -78,7 +77,7 @@ final class NamedStreamOpening implements WriteListener<ResumeToken> {
             invocation.operation(),
             () ->
                 readers.register(
-                    reader, start, invocation.userName(), invocation.operation(), this),
+                    reader, asked.from(), invocation.userName(), invocation.operation(), this),
             this::failed);
   }
 

@@ -52,7 +52,7 @@ public final class NamedReaders {
   /**
    * Finds the place of a reader, or creates the reader.
    *
-   * @param start where a new reader begins; null for the next change
+   * @param start where a new reader begins
    * @param user whose share of the readers a new one takes; empty if nothing limits that
    */
   public void register(
@@ -69,9 +69,8 @@ public final class NamedReaders {
             return stored;
           }
           requireRoom(user);
-          ResumeToken place = start == null ? ResumeToken.behind(edit.stored().timestamp()) : start;
-          put(edit, reader, place, null, user);
-          return place;
+          put(edit, reader, start, null, user);
+          return start;
         },
         then);
   }
