@@ -21,7 +21,6 @@ public final class OperationRecord {
 
   private static final String RENAME = "renameCollection";
   private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final int MAX_INHERITED_BYTES = 4096;
 
   private final RunningOperation operation;
   private final Doc reply;
@@ -83,7 +82,7 @@ public final class OperationRecord {
     if (!operation.connection().appName().isEmpty()) {
       into.put("appName", operation.connection().appName());
     }
-    command(into);
+    command(true, into);
     counts(into);
     concerns(into);
     flow(into);
@@ -96,7 +95,7 @@ public final class OperationRecord {
   Doc document(long nowMillis) {
     DocWriter into = new DocWriter(1024);
     into.put("op", kind(operation.command().firstName())).put("ns", namespace(operation));
-    command(into);
+    command(false, into);
     counts(into);
     concerns(into);
     flow(into);
@@ -127,18 +126,14 @@ public final class OperationRecord {
   }
 
   /** A {@code getMore} is shown with the request for its cursor, and inherits the comment. */
-  private void command(DocWriter into) {
+  private void command(boolean named, DocWriter into) {
     Doc command = operation.command();
     Doc first = operation.originating();
-    Value comment = first.get("comment");
-    boolean inherits =
-        !comment.isMissing() && !command.has("comment") && comment.length() <= MAX_INHERITED_BYTES;
-    TruncatedCommand.write(
-        "command",
-        inherits ? new DocWriter().copyAll(command).put("comment", comment).build() : command,
-        into);
+    Value comment = (command.has("comment") ? command : first).get("comment");
+    into.put("command", TruncatedCommand.of(command, command, comment, named));
     if (!first.isEmpty()) {
-      TruncatedCommand.write("originatingCommand", first, into);
+      into.put(
+          "originatingCommand", TruncatedCommand.of(first, first, first.get("comment"), named));
     }
   }
 

@@ -119,7 +119,7 @@ public final class SlowOperations {
     }
     boolean slow = isSlow(nanos);
     boolean verbose = log.verbosity(component(name)) > 0;
-    return slow || verbose || profiles.any()
+    return slow || verbose || profiles.any() || profiles.filter() != null
         ? look(new OperationRecord(operation, reply, failure, nanos), operation, slow, verbose)
         : null;
   }

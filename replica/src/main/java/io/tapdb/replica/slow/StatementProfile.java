@@ -16,7 +16,7 @@ public final class StatementProfile {
   /**
    * A statement that has ended.
    *
-   * @param command what the profile shows of it, before its secrets are masked
+   * @param command what the profile shows of it, unmasked and without the request's comment
    * @param counts the documents that it has matched and changed
    * @param searches whether it has looked for documents, and so has a plan
    * @param failure null if it succeeded
@@ -73,7 +73,9 @@ public final class StatementProfile {
         new DocWriter(1024)
             .put("op", name.equals("bulkWrite") ? name : OperationRecord.kind(name))
             .put("ns", statement.namespace().toString());
-    TruncatedCommand.writePart("command", request, statement.command(), into);
+    into.put(
+        "command",
+        TruncatedCommand.of(request, statement.command(), request.get("comment"), false));
     if (statement.searches() && !operation.planSummary().isEmpty()) {
       into.put("planSummary", operation.planSummary())
           .put("keysExamined", operation.keysExamined() - keysBefore)

@@ -58,6 +58,21 @@ final class ProfilingModeTest {
   }
 
   @Test
+  void aFilterLogsFastOperationsWhileNothingIsProfiled() {
+    try (TestNode node =
+        TestNode.with().parameter("profileFilter", "{'command.comment': 'tag'}").start()) {
+      node.ok("shop", INSERT);
+      node.ok("shop", "{find: 'c', filter: {a: '" + "x".repeat(5000) + "'}, comment: 'tag'}");
+
+      assertThat(node.process().events())
+          .filteredOn(event -> event.message().equals("Slow query"))
+          .extracting(
+              event -> event.attributes().get("command").doc().without("$truncated").toString())
+          .containsExactly("{\"find\": \"c\", \"comment\": \"tag\"}");
+    }
+  }
+
+  @Test
   void aFilterSelectsTheOperations() {
     try (TestNode node =
         TestNode.with()

@@ -185,6 +185,21 @@ class ProfilerTest {
   }
 
   @Test
+  void aLongRequestIsFoundByItsCommentWithItsStatementsAndBatches() {
+    String filter = "{n: {$ne: '" + "x".repeat(5000) + "'}}";
+    node.drain(
+        "test", node.ok("{find: 'c', filter: " + filter + ", batchSize: 3, comment: 'tag'}"));
+    node.ok("{update: 'c', updates: [{q: " + filter + ", u: {}}], comment: 'tag'}");
+    node.ok("{delete: 'c', deletes: [{q: " + filter + ", limit: 1}], comment: 'tag'}");
+
+    List<Doc> tagged = node.find("{find: 'system.profile', filter: {'command.comment': 'tag'}}");
+    assertThat(tagged)
+        .extracting(each -> each.get("op").string())
+        .containsExactly("query", "getmore", "update", "remove");
+    assertThat(show(tagged.get(1), "originatingCommand.comment")).contains("tag");
+  }
+
+  @Test
   void requestsAreAnsweredUnderTheLockOfFsync() {
     node.ok("admin", "{profile: 2}");
     Pending locking = node.begin("admin", "{fsync: 1, lock: true}");

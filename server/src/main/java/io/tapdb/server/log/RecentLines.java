@@ -8,17 +8,22 @@ import java.util.List;
 
 /** The most recent log lines, for {@code getLog}. Thread-safe. */
 final class RecentLines {
+  /** Keeps the reply of {@code getLog} within the size of a document when lines are long. */
+  static final int MAX_CHARACTERS = 5 << 20;
+
   private final int limit;
   private final Deque<String> lines = new ArrayDeque<>();
   private long written;
+  private long characters;
 
   RecentLines(int limit) {
     this.limit = limit;
   }
 
   synchronized void add(String line) {
-    if (lines.size() == limit) {
-      lines.removeFirst();
+    characters += line.length();
+    while (!lines.isEmpty() && (lines.size() == limit || characters > MAX_CHARACTERS)) {
+      characters -= lines.removeFirst().length();
     }
     lines.addLast(line);
     written++;

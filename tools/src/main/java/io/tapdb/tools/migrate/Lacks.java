@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * of its own: an empty node is asked to explain the request, which runs nothing.
  */
 record Lacks(ToolNode stage) {
-  /** The only field of a command that was too long for the profile; it has the text's beginning. */
+  /** The field of a command that was too long for the profile; it has the text's beginning. */
   static final String TRUNCATED = "$truncated";
 
   /** The fields of requests in which queries are; the others would need the origin's state. */

@@ -112,7 +112,7 @@ final class ProfiledStatements {
   }
 
   /** One statement, or adjacent inserts. What will be truncated anyway is not copied. */
-  private Doc shown(List<Doc> statements) {
+  private static Doc shown(List<Doc> statements) {
     Doc first = statements.getFirst();
     if (isLong(first.length())) {
       return first;
@@ -132,8 +132,7 @@ final class ProfiledStatements {
     } else {
       fields(first).forEach(name -> into.put(name, value(first, name)));
     }
-    Value comment = invocation.command().get("comment");
-    return (isLong(comment.length()) ? into : into.put("comment", comment)).build();
+    return into.build();
   }
 
   private static boolean isLong(int bytes) {
