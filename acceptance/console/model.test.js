@@ -11,6 +11,7 @@ import { connected, fold, wrap } from "./page/model/graph.js";
 import { mergeEvents, mergeSamples } from "./page/model/history.js";
 import { layOut } from "./page/model/layout.js";
 import { members, syncTree } from "./page/model/members.js";
+import { commandName, planOf } from "./page/model/operations.js";
 import { processOf } from "./page/model/processes.js";
 import { verdict } from "./page/model/verdict.js";
 
@@ -207,4 +208,17 @@ test("wrapping loses no character", () => {
     wrap("shop.orders_abcdefghij", (line) => line.length <= 7),
     ["shop.", "orders_", "abcdefg", "hij"],
   );
+});
+
+test("a long command keeps its name", () => {
+  const $truncated = '{"update": "c", "updates": [{"q": ';
+  assert.equal(commandName({ $truncated, comment: "tag" }), "update");
+  assert.equal(commandName({ update: "c", $truncated }), "update");
+  assert.equal(commandName({ $truncated: "{}" }), undefined);
+  assert.equal(commandName(undefined), undefined);
+});
+
+test("the keys that a slow query has skipped count as examined", () => {
+  assert.equal(planOf({ planSummary: "IXSCAN", keysExamined: 15_000, docsExamined: 20 }), "IXSCAN · 15,020 examined");
+  assert.equal(planOf({}), "");
 });

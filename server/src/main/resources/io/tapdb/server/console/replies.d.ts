@@ -174,6 +174,7 @@ interface SlowOperation {
   command: object;
   durationMillis: number;
   planSummary?: string;
+  keysExamined?: number;
   docsExamined?: number;
   errMsg?: string;
 }

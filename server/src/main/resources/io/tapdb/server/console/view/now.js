@@ -3,6 +3,7 @@
 import { admin, killSession } from "../model/commands.js";
 import { ago, bytes, count, duration, joined, literal, plural } from "../model/format.js";
 import { primaryOf } from "../model/members.js";
+import { commandName, planOf } from "../model/operations.js";
 import { h } from "./dom.js";
 import { advise, badge, empty, firstOf, given, note, omitted, section, table } from "./parts.js";
 
@@ -36,7 +37,7 @@ const details = (summary, request, end) =>
   );
 
 /** @param {Operation} row */
-const subject = (row) => [h("strong", {}, Object.keys(row.command ?? {})[0] ?? row.desc), " ", row.ns];
+const subject = (row) => [h("strong", {}, commandName(row.command) ?? row.desc), " ", row.ns];
 
 /** @param {Operation[]} rows */
 const operations = (rows) =>
@@ -76,7 +77,7 @@ const slow = (rows, now) =>
   table(rows, (row) => [row.t, row.durationMillis], {
     Operation: (row) => [details(subject(row), row.command), note(row.errMsg)],
     Took: (row) => elapsed(row.durationMillis),
-    Plan: (row) => joined(row.planSummary, row.docsExamined !== undefined && `${count(row.docsExamined)} examined`),
+    Plan: planOf,
     Ended: (row) => ago(now - row.t),
   });
 
