@@ -365,6 +365,16 @@ public final class ConcernWaiters {
     return size.get();
   }
 
+  /** The number of those that have waited for longer than that. */
+  public synchronized int olderThan(long millis) {
+    long now = clock.nanos();
+    return (int)
+        waiting.values().stream()
+            .flatMap(PriorityQueue::stream)
+            .filter(waiter -> now - waiter.since() > millis * 1_000_000)
+            .count();
+  }
+
   /**
    * Totals so far.
    *

@@ -306,8 +306,13 @@ public final class Diagnosis {
     if (seen.waiting().forMembers() > 0) {
       add(
           "writesWaitForMembers",
-          writesWait(seen.waiting().forMembers()) + " for the members that write concerns require",
-          new DocWriter().put("waiting", seen.waiting().forMembers()));
+          writesWait(seen.waiting().forMembers())
+              + " for the members that write concerns require, for more than "
+              + Symptoms.Waiting.USUAL_MILLIS / SECONDS
+              + " s now",
+          new DocWriter()
+              .put("waiting", seen.waiting().forMembers())
+              .put(Symptoms.Waiting.LONGER_THAN, Symptoms.Waiting.USUAL_MILLIS));
     }
     if (role().phase() == LeaderPhase.STEPPING_DOWN) {
       add("steppingDown", "writes wait because this primary is stepping down", new DocWriter());

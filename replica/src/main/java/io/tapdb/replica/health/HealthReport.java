@@ -47,10 +47,7 @@ public record HealthReport(List<Finding> problems, List<Finding> warnings, boole
       // the primary sees only the effect of that
       theirs.removeIf(each -> topic(each).equals(List.of("recovering", self)));
     }
-    if (problems.isEmpty() && theirs.size() == 1) {
-      // under load some write is always on its way to the secondaries
-      theirs.removeIf(each -> each.problem().equals("writesWaitForMembers"));
-    }
+    theirs.removeIf(HealthReport::isUsualWait);
     List<Finding> all = new ArrayList<>(problems);
     all.addAll(0, theirs.stream().filter(WriteStop::isReportedBy).toList());
     all.addAll(theirs.stream().filter(each -> !WriteStop.isReportedBy(each)).toList());
@@ -65,6 +62,12 @@ public record HealthReport(List<Finding> problems, List<Finding> warnings, boole
     }
     return new HealthReport(
         all, cautions, writesStopped || theirs.stream().anyMatch(WriteStop::isReportedBy));
+  }
+
+  /** A version before 0.9.0 reports every write that is on its way to the secondaries. */
+  private static boolean isUsualWait(Finding finding) {
+    return finding.problem().equals("writesWaitForMembers")
+        && !finding.numbers().has(Symptoms.Waiting.LONGER_THAN);
   }
 
   /** Adds that the problems of the primary are unknown, so that nobody takes them for none. */

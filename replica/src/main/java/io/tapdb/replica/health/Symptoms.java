@@ -43,8 +43,15 @@ public record Symptoms(
   /**
    * What waits on this member, and for what.
    *
-   * @param forMembers acknowledgements that wait for other members
+   * @param forMembers acknowledgements that have waited for other members for longer than {@link
+   *     #USUAL_MILLIS}
    * @param path what may stop writes on this member
    */
-  public record Waiting(int forMembers, WritePath path) {}
+  public record Waiting(int forMembers, WritePath path) {
+    /** Under load some write is always on its way to the secondaries, which is no problem. */
+    public static final long USUAL_MILLIS = 2000;
+
+    /** The field of a finding with that time. */
+    static final String LONGER_THAN = "longerThanMillis";
+  }
 }

@@ -34,13 +34,13 @@ final class HealthReportTest {
   }
 
   @Test
-  void writesOnTheirWayCountOnlyBesideAnotherProblem() {
-    String waiting = "{state: 'PRIMARY', problems: [{problem: 'writesWaitForMembers', text: 't'}";
+  void writesThatWaitCountOnlyIfThePrimarySaysThatItIsForLong() {
+    String waiting = "{state: 'PRIMARY', problems: [{problem: 'writesWaitForMembers', text: 't'";
 
-    assertThat(answered(WELL, waiting + "]}").problems()).isEmpty();
-    assertThat(answered(WELL, waiting + ", {problem: 'flowControl', text: 't'}]}").problems())
+    assertThat(answered(WELL, waiting + "}]}").problems()).isEmpty();
+    assertThat(answered(WELL, waiting + ", longerThanMillis: 2000}]}").problems())
         .extracting(Finding::problem)
-        .containsExactly("writesWaitForMembers", "flowControl");
+        .containsExactly("writesWaitForMembers");
   }
 
   @Test

@@ -60,8 +60,6 @@ final class HealthMetrics {
     for (Doc each : (listed.isArray() ? listed.doc() : Doc.EMPTY).documents()) {
       counts.merge(each.get("problem").string(), 1, Integer::sum);
     }
-    // under load some write is always on its way to the secondaries
-    counts.remove("writesWaitForMembers");
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
     counts.forEach((name, count) -> rows.add(MultiGauge.Row.of(Tags.of("problem", name), count)));
     problems.register(rows, true);

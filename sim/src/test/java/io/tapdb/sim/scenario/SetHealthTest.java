@@ -112,9 +112,11 @@ final class SetHealthTest {
         }
       }
       primary.ok("{insert: 'a', documents: [{_id: 1}], writeConcern: {w: 1}}");
-      set.advance(3000);
-      primary.ok("{insert: 'a', documents: [{_id: 2}], writeConcern: {w: 1}}");
       primary.begin("test", "{insert: 'a', documents: [{_id: 3}], writeConcern: {w: 3}}");
+      set.advance(100);
+      assertThat(problems(primary)).as("while a write is on its way").isEmpty();
+      set.advance(2900);
+      primary.ok("{insert: 'a', documents: [{_id: 2}], writeConcern: {w: 1}}");
       set.advance(100);
       Map<String, String> problems = problems(primary);
       assertThat(problems).containsKeys("memberBehind", "writesWaitForMembers");

@@ -154,7 +154,9 @@ public final class ReplSetHealthCommand extends SetCommand {
             progress.own().applied(),
             progress.committed(),
             node.requestHooks().flow().status(),
-            new Symptoms.Waiting(node.concerns().waiters().size(), node.writePath()),
+            new Symptoms.Waiting(
+                node.concerns().waiters().olderThan(Symptoms.Waiting.USUAL_MILLIS),
+                node.writePath()),
             new Symptoms.Levels(node.levels().current(), member().reportedLevels()),
             member().whyUnformed(),
             node.clock().nanos() / NANOS_PER_MILLI);

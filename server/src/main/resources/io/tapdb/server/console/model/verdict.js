@@ -29,18 +29,12 @@ export function verdict({ data, refusals, now, gone }) {
     return null;
   }
   const primary = primaryOf(status);
-  // under load some write is always on its way to the secondaries, so that alone is no problem
-  const waiting = health?.problems.find((each) => each.problem === "writesWaitForMembers");
-  const detail = joined(status && summary(status), waiting?.text);
+  const detail = status ? summary(status) : "";
   if (!health) {
     return { tone: "quiet", headline: refusals.health?.errmsg ?? "Checking the set…", detail, findings: [] };
   }
   const unknown = health.problems.some((each) => each.problem === "primarySilent");
-  const problems = [
-    ...health.problems.filter((each) => each !== waiting),
-    ...(primary && !unknown ? [] : lagging(data)),
-    ...failedJobs(data),
-  ];
+  const problems = [...health.problems, ...(primary && !unknown ? [] : lagging(data)), ...failedJobs(data)];
   const unsaved = missingBackup(data);
   const findings = withoutRepeatedCommands([...problems, ...health.warnings, ...unsaved]);
   if (status && !primary) {
