@@ -43,7 +43,7 @@ class SecuredBackupTest {
                   "--dir",
                   dir))
           .contains("TLS handshake failed")
-          .doesNotContain("may not speak TLS");
+          .doesNotContain("--tlsMode");
       assertThat(tool("restore", "--dir", dir, "--check")).contains("has no backup");
       assertThat(tool("backup", source.uri("bak"), caOption, "--dir", dir))
           .contains(" is complete");

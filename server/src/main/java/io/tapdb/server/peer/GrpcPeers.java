@@ -48,7 +48,17 @@ final class GrpcPeers implements Peers, AutoCloseable {
 
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
-    link(to).call(command, timeoutMillis, listener);
+    call(to, command, timeoutMillis, listener::replied, why -> listener.failed(why.reason()));
+  }
+
+  /** The same for a caller that decides by the kind of a failure. */
+  void call(
+      HostPort to,
+      Doc command,
+      long timeoutMillis,
+      Consumer<Doc> replied,
+      Consumer<CallFailure> failed) {
+    link(to).call(command, timeoutMillis, replied, failed);
   }
 
   @Override

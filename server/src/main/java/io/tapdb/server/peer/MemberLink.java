@@ -18,7 +18,6 @@ import io.tapdb.proto.v1.PeerRequest;
 import io.tapdb.proto.v1.ReplicationGrpc;
 import io.tapdb.proto.v1.ReplicationGrpc.ReplicationStub;
 import io.tapdb.replica.peer.PeerStream;
-import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.server.port.MessageBytes;
 import java.net.InetSocketAddress;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * The connection to one member. It is opened before it is needed and reopened soon after it breaks,
@@ -137,8 +137,8 @@ final class MemberLink implements AutoCloseable {
     pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
   }
 
-  void call(Doc command, long timeoutMillis, Peers.ReplyListener listener) {
-    Deadline deadline = new Deadline(timeoutMillis, listener);
+  void call(Doc command, long timeoutMillis, Consumer<Doc> replied, Consumer<CallFailure> failed) {
+    Deadline deadline = new Deadline(timeoutMillis, replied, failed);
     if (context.partition().isCutOff(member)) {
       deadline.fail();
       return;
@@ -158,12 +158,14 @@ final class MemberLink implements AutoCloseable {
   /** Completes with the outcome of a call, or fails at the timeout. */
   private final class Deadline implements StreamObserver<PeerReply> {
     private final long endNanos;
-    private final Peers.ReplyListener listener;
+    private final Consumer<Doc> replied;
+    private final Consumer<CallFailure> failed;
     private boolean done;
 
-    Deadline(long timeoutMillis, Peers.ReplyListener listener) {
+    Deadline(long timeoutMillis, Consumer<Doc> replied, Consumer<CallFailure> failed) {
       this.endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-      this.listener = listener;
+      this.replied = replied;
+      this.failed = failed;
     }
 
     /** Fails at the timeout, never earlier. */
@@ -171,7 +173,9 @@ final class MemberLink implements AutoCloseable {
       long left = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
       context
           .threads()
-          .later(Math.max(0, left), () -> listener.failed("no answer from " + member + " in time"));
+          .later(
+              Math.max(0, left),
+              () -> failed.accept(CallFailure.other("no answer from " + member + " in time")));
     }
 
     @Override
@@ -188,9 +192,10 @@ final class MemberLink implements AutoCloseable {
           .guarded(
               () -> {
                 if (problem == null) {
-                  listener.replied(new Doc(bytes));
+                  replied.accept(new Doc(bytes));
                 } else {
-                  listener.failed("the reply of " + member + " is damaged: " + problem);
+                  failed.accept(
+                      CallFailure.other("the reply of " + member + " is damaged: " + problem));
                 }
               });
     }
@@ -203,7 +208,7 @@ final class MemberLink implements AutoCloseable {
       if (context.partition().isCutOff(member)) {
         fail();
       } else {
-        context.threads().guarded(() -> listener.failed(CallFailures.reason(broken)));
+        context.threads().guarded(() -> failed.accept(CallFailure.of(broken)));
       }
     }
 

@@ -15,7 +15,7 @@ import io.tapdb.server.port.CallerLookup;
  * user who has may send commands, which need privileges as they do for any client.
  */
 record MembersOnly(PeerContext context) implements ServerInterceptor {
-  static final String REASON =
+  private static final String REASON =
       "members have to log in: start each with the same --keyFile, or with x.509";
 
   private static final int LOG_REFUSED = 7312222;

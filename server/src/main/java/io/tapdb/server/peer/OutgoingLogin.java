@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.peer;
 
-import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,6 +11,7 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.Future;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.server.peer.CallFailure.Kind;
 import io.tapdb.server.port.ProtocolRouter;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.io.IOException;
@@ -31,17 +31,9 @@ import javax.net.ssl.SSLSession;
  * <p>Confined to the connection's event loop.
  */
 final class OutgoingLogin extends ByteToMessageDecoder {
-  /** Begins the reason of a connection whose login was refused. */
-  static final String FAILED = "the login failed: ";
-
   /** Ends the reason of a connection that was closed before the login got any answer. */
-  static final String UNANSWERED =
+  private static final String UNANSWERED =
       "; it may require TLS, refuse this node's certificate, or be older than 0.5.0";
-
-  /** Ends the reason of a handshake that the other end has not answered in TLS. */
-  private static final String WITHOUT_TLS =
-      "; it may not speak TLS, as no version before 0.5.0 does:"
-          + " upgrade it, and start it with --tlsMode";
 
   private static final int LOG_FAILED = 7312220;
   private static final int LOG_WITHOUT_LOGIN = 7312221;
@@ -74,7 +66,10 @@ final class OutgoingLogin extends ByteToMessageDecoder {
     timeout =
         context
             .executor()
-            .schedule(() -> fail("no answer in time"), LoginFrames.SECONDS, TimeUnit.SECONDS);
+            .schedule(
+                () -> fail(CallFailure.other("no answer in time")),
+                LoginFrames.SECONDS,
+                TimeUnit.SECONDS);
     SslHandler tls = peers.security().tlsTo(member).orElse(null);
     if (tls == null) {
       logIn(null);
@@ -95,17 +90,30 @@ final class OutgoingLogin extends ByteToMessageDecoder {
   }
 
   /**
-   * An end that speaks TLS sends an alert when it refuses. Any other hangs up, answers in its own
-   * protocol, or takes the greeting for the start of a long message and waits for the rest.
+   * Only an answer in another protocol shows that an end does not speak TLS. A node without TLS may
+   * also hang up or stay silent, but so does one that gets no processor.
    */
   private void handshakeFailed(Throwable cause) {
-    boolean isPlain = cause instanceof NotSslRecordException;
-    boolean isUnanswered =
-        cause instanceof SslHandshakeTimeoutException || !(cause instanceof SSLException);
-    fail(
-        "the TLS handshake failed: "
-            + (isPlain ? "the answer is not TLS" : RepeatedWarnings.reason(cause))
-            + (isPlain || isUnanswered ? WITHOUT_TLS : ""));
+    String failed = "the TLS handshake failed: ";
+    if (cause instanceof NotSslRecordException) {
+      fail(
+          CallFailure.other(
+              failed
+                  + "the answer is not TLS; start it with --tlsMode, which needs version 0.5.0 or later"));
+    } else if (cause instanceof SslHandshakeTimeoutException) {
+      fail(
+          CallFailure.other(
+              "the TLS handshake got no answer in time; it may be overloaded, frozen or cut off"));
+    } else if (cause instanceof SSLException) {
+      fail(CallFailure.other(failed + RepeatedWarnings.reason(cause)));
+    } else {
+      fail(
+          new CallFailure(
+              Kind.BROKEN,
+              failed
+                  + RepeatedWarnings.reason(cause)
+                  + "; it may be overloaded, or run without --tlsMode"));
+    }
   }
 
   private void logIn(SSLSession session) {
@@ -167,7 +175,7 @@ final class OutgoingLogin extends ByteToMessageDecoder {
 
   private void refused(String reason) {
     if (peers.security().isLoginRequired()) {
-      fail(FAILED + reason);
+      fail(new CallFailure(Kind.LOGIN_REFUSED, reason));
     } else if (!ended) {
       warnWithoutLogin(reason);
       open();
@@ -216,27 +224,29 @@ final class OutgoingLogin extends ByteToMessageDecoder {
       return;
     }
     if (proof == null || answered) {
-      fail(reason);
+      fail(new CallFailure(Kind.BROKEN, reason));
     } else if (peers.security().isLoginRequired()) {
-      fail(reason + UNANSWERED);
+      fail(new CallFailure(Kind.LOGIN_UNANSWERED, reason + UNANSWERED));
     } else {
       skipsLogin.set(true);
       warnWithoutLogin(reason);
-      end(reason);
+      end(new CallFailure(Kind.BROKEN, reason));
     }
   }
 
-  private void fail(String reason) {
+  private void fail(CallFailure failure) {
     if (!ended) {
-      peers.warnings().warn(LOG_FAILED, "Cannot connect to a member", member.toString(), reason);
-      end(reason);
+      peers
+          .warnings()
+          .warn(LOG_FAILED, "Cannot connect to a member", member.toString(), failure.reason());
+      end(failure);
     }
   }
 
-  private void end(String reason) {
+  private void end(CallFailure failure) {
     ended = true;
     timeout.cancel(false);
-    context.fireExceptionCaught(Status.UNAVAILABLE.withDescription(reason).asRuntimeException());
+    context.fireExceptionCaught(failure.toException());
     var unused = context.close();
   }
 }

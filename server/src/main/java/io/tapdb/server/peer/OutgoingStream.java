@@ -53,7 +53,7 @@ final class OutgoingStream extends StreamEnd
 
   @Override
   public void onError(Throwable broken) {
-    end(CallFailures.reason(broken));
+    end(CallFailure.of(broken).reason());
   }
 
   @Override

@@ -35,6 +35,9 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
   /** Asks for nothing, and is unknown to versions without links. */
   private static final Doc PROBE = new DocWriter().put(FeedRequest.COMMAND, 0).build();
 
+  private static final Doc WHO = new DocWriter().put("connectionStatus", 1).build();
+  private static final Value UNAUTHORIZED = Value.of(ErrorCode.UNAUTHORIZED.code());
+
   private static final Doc TOO_OLD =
       error(ErrorCode.COMMAND_NOT_FOUND, "this version of TapDB is too old; upgrade it");
 
@@ -138,7 +141,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
 
   /** Logs in again on the open connection, so that its other calls go on. */
   private void renew(HostPort to, long timeoutMillis, Runnable then, ReplyListener listener) {
-    Consumer<String> refuse = why -> listener.replied(refusal(OutgoingLogin.FAILED + why));
+    Consumer<String> refuse = why -> listener.replied(refusal(why));
     Doc start;
     try {
       start = login.begin().next(null);
@@ -172,32 +175,44 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         command,
         timeoutMillis,
-        new ReplyListener() {
-          @Override
-          public void replied(Doc reply) {
-            answered.add(to);
-            Value message = reply.get("errmsg");
-            if (message.isString() && message.string().endsWith("requires authentication")) {
-              // the user was dropped, and a login happens only when a connection is opened
-              peers.reconnect();
-            }
+        reply -> {
+          answered.add(to);
+          if (login != null && reply.get("code").sameBytes(UNAUTHORIZED)) {
+            checkLogin(to, () -> listener.replied(reply));
+          } else {
             listener.replied(reply);
           }
+        },
+        failure -> explain(to, failure, listener));
+  }
 
-          @Override
-          public void failed(String details) {
-            // gRPC appends a line with its handlers
-            String reason = details.lines().findFirst().orElse("");
-            Doc refusal = refusal(reason);
-            if (refusal != null) {
-              listener.replied(refusal);
-            } else if (reason.contains(OutgoingLogin.UNANSWERED)) {
-              checkAge(to, reason, listener);
-            } else {
-              checkMongoDb(to, reason, listener);
-            }
+  /** A user that was dropped may be back, but a login happens only when a connection is opened. */
+  private void checkLogin(HostPort to, Runnable then) {
+    peers.call(
+        to,
+        WHO,
+        PROBE_MILLIS,
+        status -> {
+          Value who = status.get("authInfo");
+          Value users = who.isDocument() ? who.doc().get("authenticatedUsers") : Value.MISSING;
+          if (users.isArray() && users.doc().isEmpty()) {
+            peers.reconnect();
           }
-        });
+          then.run();
+        },
+        unknown -> then.run());
+  }
+
+  private void explain(HostPort to, CallFailure failure, ReplyListener listener) {
+    switch (failure.kind()) {
+      case LOGIN_REFUSED -> listener.replied(refusal(failure.detail()));
+      case LOGIN_REQUIRED ->
+          listener.replied(
+              error(ErrorCode.UNAUTHORIZED, "a login is required, and no credential was given"));
+      case LOGIN_UNANSWERED -> checkAge(to, failure.reason(), listener);
+      case BROKEN -> checkMongoDb(to, failure.reason(), listener);
+      case OTHER -> listener.failed(failure.reason());
+    }
   }
 
   /** A version without logins drops a connection that begins with one, but answers on another. */
@@ -206,22 +221,21 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         PROBE,
         PROBE_MILLIS,
-        ReplyListener.of(
-            reply -> {
-              if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
-                listener.replied(TOO_OLD);
-              } else {
-                listener.failed(reason);
-              }
-            },
-            other -> checkMongoDb(to, reason, listener)));
+        reply -> {
+          if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
+            listener.replied(TOO_OLD);
+          } else {
+            listener.failed(reason);
+          }
+        },
+        other -> checkMongoDb(to, reason, listener));
   }
 
   /**
    * MongoDB hangs up on gRPC. A host that has ever answered is not asked, so failovers do not wait.
    */
   private void checkMongoDb(HostPort to, String reason, ReplyListener listener) {
-    if (answered.contains(to) || !CallFailures.isHangUp(reason)) {
+    if (answered.contains(to)) {
       listener.failed(reason);
       return;
     }
@@ -246,24 +260,12 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         .exceptionally(unknown -> false);
   }
 
-  /** The reply for a connection that failed over its login; null for other failures. */
-  private Doc refusal(String reason) {
-    if (reason.contains(IncomingLogin.ONLY_MEMBERS)) {
-      // what versions answer that have no logins for other sets
-      return TOO_OLD;
-    }
-    if (reason.contains(MembersOnly.REASON)) {
-      return error(ErrorCode.UNAUTHORIZED, "a login is required, and no credential was given");
-    }
-    int at = reason.indexOf(OutgoingLogin.FAILED);
-    return at < 0
-        ? null
-        : error(
-            ErrorCode.AUTHENTICATION_FAILED,
-            "cannot log in with "
-                + login
-                + ": "
-                + reason.substring(at + OutgoingLogin.FAILED.length()));
+  /** The reply for a login that was refused. */
+  private Doc refusal(String why) {
+    // versions without logins for other sets answer so, with the code of a wrong password
+    return why.contains(IncomingLogin.ONLY_MEMBERS)
+        ? TOO_OLD
+        : error(ErrorCode.AUTHENTICATION_FAILED, "cannot log in with " + login + ": " + why);
   }
 
   static Doc error(ErrorCode code, String message) {

@@ -17,13 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a link or a tool that uses TLS says about a node that has none. */
+/** What a link or a tool that uses TLS says about a node that does not answer in TLS. */
 class OriginWithoutTlsTest {
   private final CompletableFuture<String> failure = new CompletableFuture<>();
 
   /** What such a node does with the first message of a handshake. */
   enum Reaction {
-    /** Like version 0.1.0, which takes it for the start of a long request. */
+    /** Like a node that gets no processor. */
     WAITS,
     /** Like a node that was started without TLS. */
     CLOSES,
@@ -49,9 +49,13 @@ class OriginWithoutTlsTest {
         react(node, reaction);
       }
 
-      assertThat(failure.join())
-          .contains("may not speak TLS, as no version before 0.5.0 does: upgrade it")
-          .hasLineCount(1);
+      String ending =
+          switch (reaction) {
+            case WAITS -> "no answer in time; it may be overloaded, frozen or cut off";
+            case CLOSES, RESETS -> "; it may be overloaded, or run without --tlsMode";
+            case ANSWERS_IN_HTTP2 -> "start it with --tlsMode, which needs version 0.5.0 or later";
+          };
+      assertThat(failure.join()).endsWith(ending).doesNotContain("upgrade").hasLineCount(1);
     }
   }
 

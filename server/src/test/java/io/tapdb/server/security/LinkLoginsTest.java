@@ -29,6 +29,7 @@ import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.peer.LinkNetwork;
 import io.tapdb.server.peer.PeerNetwork;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ class LinkLoginsTest {
                 CERTIFICATE_FILE, ca.issue("a", "CN=a,O=Shop").file().toString(),
                 CA_FILE, ca.file().toString(),
                 KEY_FILE, secret("keys", "theKeyOfTheSet")));
-    for (String user : List.of("reader", "revoked")) {
+    for (String user : List.of("reader", "revoked", "renewed")) {
       ok("shop", "{createUser: '" + user + "', pwd: '" + PASSWORD + "', roles: ['read']}");
     }
     ok("$external", "{createUser: '" + SUBJECT + "', roles: [{role: 'backup', db: 'admin'}]}");
@@ -99,6 +100,7 @@ class LinkLoginsTest {
     return secret(
         "credentials.json",
         ("{reader: {user: 'reader', " + user + ", revoked: {user: 'revoked', " + user)
+            + (", renewed: {user: 'renewed', " + user)
             + (", wrong: {user: 'reader', " + user.replace(PASSWORD, "other"))
             + (", certificate: {authSource: '$external', " + tls + ", nobody: {" + tls + "}"));
   }
@@ -281,6 +283,14 @@ class LinkLoginsTest {
     assertThat(feed("revoked", "shop").has("errmsg")).isFalse();
     ok("shop", "{revokeRolesFromUser: 'revoked', roles: ['read']}");
     assertRefused(feed("revoked", "shop"), 13, "lacks the action find");
+  }
+
+  @Test
+  void aUserThatIsCreatedAgainLogsInAgain() {
+    assertThat(feed("renewed", "shop").has("errmsg")).isFalse();
+    ok("shop", "{dropUser: 'renewed'}");
+    ok("shop", "{createUser: 'renewed', pwd: '" + PASSWORD + "', roles: ['read']}");
+    Eventually.until("a new login", () -> !feed("renewed", "shop").has("errmsg"));
   }
 
   @Test
