@@ -16,7 +16,10 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.Caller;
 import io.tapdb.server.port.CallerLookup;
 import io.tapdb.server.port.RepeatedWarnings;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Gives each call of a client its {@link Connection}. A token in the header {@code authorization}
@@ -73,24 +76,82 @@ final class CallConnections implements ServerInterceptor {
       connection.replyBytes(SMALL_REPLY_BYTES);
     }
     Call begun = new Call(connection, caller);
-    try {
-      logIn(begun, headers.get(AUTHORIZATION), call.getMethodDescriptor().getType());
-    } catch (TapdbException refused) {
-      // without access control the header may be meant for a proxy
-      if (access.isEnforced()) {
-        call.close(Status.UNAUTHENTICATED.withDescription(refused.getMessage()), new Metadata());
-        return new ServerCall.Listener<>() {};
-      }
-    }
-    return Contexts.interceptCall(Context.current().withValue(KEY, begun), call, headers, next);
+    Context context = Context.current().withValue(KEY, begun);
+    String token = token(headers.get(AUTHORIZATION));
+    Supplier<Status> login = () -> tryLogIn(begun, token, call.getMethodDescriptor().getType());
+    Function<Status, ServerCall.Listener<A>> start =
+        status ->
+            status.isOk()
+                ? Contexts.interceptCall(context, call, headers, next)
+                : refuse(call, status);
+    return token != null && access != null && access.needsVerifier(token, connection)
+        ? postpone(call, caller, login, start)
+        : start.apply(login.get());
   }
 
-  private void logIn(Call call, String header, MethodDescriptor.MethodType type) {
+  /**
+   * Logs in on another thread, and then begins the call. A socket without a login waits meanwhile,
+   * since its next frame may be allowed only with one.
+   */
+  private <A> ServerCall.Listener<A> postpone(
+      ServerCall<A, ?> call,
+      Caller caller,
+      Supplier<Status> login,
+      Function<Status, ServerCall.Listener<A>> start) {
+    PostponedCall<A> postponed = new PostponedCall<>(call);
+    CompletableFuture<Status> outcome = new CompletableFuture<>();
+    Runnable verify =
+        () -> {
+          var unused = outcome.completeAsync(login, Runnable::run);
+        };
+    if (!access.verifiers().tryExecuteShort(verify)) {
+      return refuse(
+          call,
+          Status.RESOURCE_EXHAUSTED.withDescription(
+              "too many requests wait already; try it again later"));
+    }
+    if (caller.isLimited()) {
+      caller.pacer().suspend();
+    }
+    Runnable goOn =
+        () -> {
+          caller.pacer().resume();
+          postponed.begin(() -> start.apply(outcome.join()));
+        };
+    var unused = outcome.whenComplete((status, bug) -> caller.memory().soon(goOn));
+    return postponed;
+  }
+
+  private static <A> ServerCall.Listener<A> refuse(ServerCall<A, ?> call, Status why) {
+    call.close(why, new Metadata());
+    return new ServerCall.Listener<>() {};
+  }
+
+  /** The token in a header, or null. */
+  private static String token(String header) {
+    return header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
+        ? header.substring(BEARER.length()).strip()
+        : null;
+  }
+
+  private Status tryLogIn(Call call, String token, MethodDescriptor.MethodType type) {
+    try {
+      logIn(call, token, type);
+      return Status.OK;
+    } catch (TapdbException refused) {
+      // without access control the header may be meant for a proxy
+      return access.isEnforced()
+          ? Status.UNAUTHENTICATED.withDescription(refused.getMessage())
+          : Status.OK;
+    }
+  }
+
+  private void logIn(Call call, String token, MethodDescriptor.MethodType type) {
     if (access == null) {
       return;
     }
-    if (header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-      access.identityByToken(header.substring(BEARER.length()).strip(), call.connection());
+    if (token != null) {
+      access.identityByToken(token, call.connection());
       if (!call.caller().isEncrypted()) {
         warnings.warn(
             LOG_PLAIN_TOKEN,

@@ -8,12 +8,16 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.tapdb.server.port.SocketPacer;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps a socket that opens many calls at once from holding its event loop. One read can bring a
  * thousand, and gRPC would set all of them up before the loop turns to another socket. So reads go
  * to HTTP/2 in slices of some frames, which wait when the socket's turn is over. A slice ends with
  * a frame or with its read, so slicing costs no copy. Confined to that loop.
+ *
+ * <p>Before a login a slice has one frame. So the socket can be suspended right after the headers
+ * of a call, until their token has decided how long its message may be.
  */
 final class CallPacer extends ChannelInboundHandlerAdapter {
   static final int SLICE_FRAMES = 8;
@@ -22,6 +26,7 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
   private static final int LENGTH_BYTES = 3;
 
   private final SocketPacer socketPacer;
+  private final BooleanSupplier isBeforeLogin;
   private final Runnable onChange;
   private final Queue<ByteBuf> held = new ArrayDeque<>(0);
 
@@ -38,7 +43,8 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
    *
    * @param onChange called when {@link #holdsBytes} may have changed
    */
-  CallPacer(SocketPacer socketPacer, Runnable onChange) {
+  CallPacer(SocketPacer socketPacer, BooleanSupplier isBeforeLogin, Runnable onChange) {
+    this.isBeforeLogin = isBeforeLogin;
     this.socketPacer = socketPacer;
     this.onChange = onChange;
   }
@@ -55,22 +61,31 @@ final class CallPacer extends ChannelInboundHandlerAdapter {
       held.add(bytes);
       return;
     }
+    if (socketPacer.isSuspended()) {
+      hold(context, bytes);
+      return;
+    }
     for (int slice = nextSlice(bytes); slice < bytes.readableBytes(); slice = nextSlice(bytes)) {
       context.fireChannelRead(bytes.readRetainedSlice(slice));
       if (!socketPacer.mayGoOn()) {
-        held.add(bytes);
-        socketPacer.inNextTurn(() -> passOneSlice(context));
-        onChange.run();
+        hold(context, bytes);
         return;
       }
     }
     context.fireChannelRead(bytes);
   }
 
+  private void hold(ChannelHandlerContext context, ByteBuf bytes) {
+    held.add(bytes);
+    socketPacer.inNextTurn(() -> passOneSlice(context));
+    onChange.run();
+  }
+
   /** Steps over the frames of the next slice, and returns its length. */
   private int nextSlice(ByteBuf bytes) {
     int at = bytes.readerIndex();
-    for (int frames = 0; frames < SLICE_FRAMES && at < bytes.writerIndex(); ) {
+    int most = isBeforeLogin.getAsBoolean() ? 1 : SLICE_FRAMES;
+    for (int frames = 0; frames < most && at < bytes.writerIndex(); ) {
       if (frameBytes == 0) {
         readLength(bytes.getUnsignedByte(at++));
       } else {

@@ -60,7 +60,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     this.wholeConnection = connection.connectionStream();
     this.usual = connection.local().flowController();
     this.key = connection.newKey();
-    this.pacer = new CallPacer(caller.pacer(), this::pauseOrResume);
+    this.pacer = new CallPacer(caller.pacer(), caller::isLimited, this::pauseOrResume);
   }
 
   /** Replaces the flow controller of a connection that gRPC serves. */

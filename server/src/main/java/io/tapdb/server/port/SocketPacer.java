@@ -15,6 +15,7 @@ public final class SocketPacer {
   private final BusySockets busy;
   private final Deque<Runnable> waiting = new ArrayDeque<>(0);
   private boolean queued;
+  private boolean suspended;
   private int requests;
   private boolean timed;
   private long endNanos;
@@ -31,6 +32,9 @@ public final class SocketPacer {
   /** The same for a step that is worth a reading of the clock. */
   public boolean mayGoOn() {
     requests = 0;
+    if (suspended) {
+      return false;
+    }
     if (timed) {
       return waiting.isEmpty() && busy.isBefore(endNanos);
     }
@@ -57,8 +61,22 @@ public final class SocketPacer {
     queueUp();
   }
 
+  /** Gives the socket no turn until {@link #resume}. */
+  public void suspend() {
+    suspended = true;
+  }
+
+  public boolean isSuspended() {
+    return suspended;
+  }
+
+  public void resume() {
+    suspended = false;
+    queueUp();
+  }
+
   private void queueUp() {
-    if (!queued && !waiting.isEmpty()) {
+    if (!queued && !suspended && !waiting.isEmpty()) {
       queued = true;
       busy.add(this);
     }
@@ -68,9 +86,10 @@ public final class SocketPacer {
     timed = true;
     endNanos = end;
     try {
-      do {
+      for (boolean inTime = true; inTime && !suspended; ) {
         waiting.remove().run();
-      } while (!waiting.isEmpty() && busy.isBefore(end));
+        inTime = !waiting.isEmpty() && busy.isBefore(end);
+      }
     } finally {
       endOfReading();
       queued = false;

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.tapdb.server.port.SmallAccount;
+import io.tapdb.server.port.SocketPacer;
 import io.tapdb.testkit.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,11 +25,14 @@ class CallPacerTest {
   private final ByteBuf passed = Unpooled.buffer();
   private final List<Boolean> holding = new ArrayList<>();
   private CallPacer pacer;
+  private SocketPacer turns;
+  private boolean isBeforeLogin;
   private int parts;
 
   @BeforeEach
   void connect() {
-    pacer = new CallPacer(clock.callerAt(socket).pacer(), () -> holding.add(pacer.holdsBytes()));
+    turns = clock.callerAt(socket).pacer();
+    pacer = new CallPacer(turns, () -> isBeforeLogin, () -> holding.add(pacer.holdsBytes()));
     socket.pipeline().addLast(pacer);
     socket.pipeline().fireChannelRead(Http2CodecUtil.connectionPrefaceBuf());
     socket.pipeline().addLast(new Http2());
@@ -88,6 +92,31 @@ class CallPacerTest {
     assertThat(pacer.holdsBytes()).isTrue();
     assertThat((passed.readableBytes() - 5 * 16_009) % 29).as("bytes of a cut frame").isZero();
     socket.pipeline().remove(pacer);
+  }
+
+  @Test
+  void beforeALoginNoFramePassesBehindOneThatSuspendsTheSocket() {
+    isBeforeLogin = true;
+    socket
+        .pipeline()
+        .addAfter(
+            socket.pipeline().context(pacer).name(),
+            null,
+            new ChannelInboundHandlerAdapter() {
+              @Override
+              public void channelRead(ChannelHandlerContext context, Object message) {
+                turns.suspend();
+                context.fireChannelRead(message);
+              }
+            });
+    socket.pipeline().fireChannelRead(frames(1, 20));
+    socket.pipeline().fireChannelRead(frames(3, 20));
+    for (int expected = 1; expected <= 4; expected++) {
+      socket.runPendingTasks();
+      assertThat(passed.readableBytes()).isEqualTo(expected * 29);
+      turns.resume();
+    }
+    assertThat(pacer.holdsBytes()).isFalse();
   }
 
   @Test

@@ -8,12 +8,19 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.ECKey;
 import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
+import io.netty.util.internal.ThreadExecutorMap;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.proto.uri.TokenFile;
+import io.tapdb.proto.v1.TapDbGrpc;
+import io.tapdb.replica.auth.access.LoginListener;
+import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.peer.Peers;
+import io.tapdb.replica.port.Connection;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecuritySetting;
@@ -25,8 +32,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -110,20 +119,61 @@ class TokensOnPortsTest {
     }
   }
 
-  @Test
-  void aCallShowsItsTokenInAHeader() throws JOSEException {
+  /** Notes for each login whether an event loop has made it. */
+  private record LoginThreads(List<Boolean> onLoop) implements LoginListener {
+    @Override
+    public void attempted(
+        Connection connection, QualifiedName user, String mechanism, int code, Doc details) {
+      onLoop.add(ThreadExecutorMap.currentExecutor() != null);
+    }
+
+    @Override
+    public void loggedOut(Connection connection, Identity identity) {}
+  }
+
+  private static TapDbGrpc.TapDbBlockingStub showing(String token, RawClient client) {
     Metadata headers = new Metadata();
     headers.put(
-        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-        "Bearer " + token("ann", 1));
+        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
+    return client.stub().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  private static Doc run(RawClient client, String token, Doc command) {
+    return RawClient.document(
+        showing(token, client).run(RawClient.request("shop", command.toByteArray())));
+  }
+
+  @Test
+  void aNewTokenIsVerifiedBesideTheEventLoopAndAdmitsALongFirstMessage() throws JOSEException {
+    String first = token("ann", 1);
     try (RawClient client = server.client()) {
-      Supplier<Doc> count =
-          () ->
-              RawClient.document(
-                  client
-                      .stub()
-                      .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                      .run(RawClient.request("shop", COUNT.toByteArray())));
+      Eventually.until("the key", () -> catchThrowable(() -> run(client, first, COUNT)) == null);
+    }
+    LoginThreads logins = new LoginThreads(new CopyOnWriteArrayList<>());
+    server.node().access().onLogin(logins);
+    Doc insert = Json.parse("{insert: 'c', documents: [{text: '" + "x".repeat(300_000) + "'}]}");
+    try (RawClient client = server.client()) {
+      assertThatThrownBy(() -> run(client, first + "x", COUNT))
+          .hasMessageContaining("UNAUTHENTICATED");
+      assertThat(run(client, token("bob", 1), insert).get("n").int32()).isOne();
+      assertThat(run(client, token("cleo", 1), insert).get("n").int32()).isOne();
+      byte[] find = Json.parse("{find: 'c', batchSize: 1}").toByteArray();
+      assertThat(showing(token("dan", 1), client).stream(RawClient.request("shop", find)))
+          .toIterable()
+          .hasSizeGreaterThan(1);
+    }
+    assertThat(logins.onLoop()).containsExactly(false, false, false, false);
+    try (RawClient client = server.client()) {
+      assertThatThrownBy(() -> run(client, first + "x", insert))
+          .isInstanceOf(StatusRuntimeException.class);
+    }
+  }
+
+  @Test
+  void aCallShowsItsTokenInAHeader() throws JOSEException {
+    String token = token("ann", 1);
+    try (RawClient client = server.client()) {
+      Supplier<Doc> count = () -> run(client, token, COUNT);
       Eventually.until("the key", () -> catchThrowable(count::get) == null);
       assertThat(count.get().has("n")).isTrue();
       passHours(1);

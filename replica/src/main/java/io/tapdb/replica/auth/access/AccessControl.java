@@ -21,10 +21,10 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.SetView;
+import io.tapdb.replica.port.Workers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /** Tells who a connection is. Thread-safe; no method blocks. */
@@ -42,7 +42,7 @@ public final class AccessControl {
   private final Tokens tokens;
   private final SignOns signOns;
   private final NodeClock clock;
-  private final Executor verifiers;
+  private final Workers verifiers;
   private final Logins logins;
   private final AccountChanges changes;
   private final Authors authors;
@@ -227,6 +227,13 @@ public final class AccessControl {
   }
 
   /**
+   * Whether {@link #identityByToken} checks a signature, and so belongs on the {@link #verifiers}.
+   */
+  public boolean needsVerifier(String token, Connection connection) {
+    return settings.authorization() && isOfProvider(token) && !signOns.remembers(token, connection);
+  }
+
+  /**
    * Logs a connection in by a token of this node or of an identity provider.
    *
    * @throws TapdbException {@link ErrorCode#AUTHENTICATION_FAILED} if the token is not valid
@@ -270,7 +277,7 @@ public final class AccessControl {
    * The threads for logins by token. Anybody can make a node check signatures, which must occupy
    * neither an event loop nor the threads that are reserved for elections.
    */
-  public Executor verifiers() {
+  public Workers verifiers() {
     return verifiers;
   }
 

@@ -42,7 +42,11 @@ final class SignOns {
           .build();
 
   /** A token and the address that it comes from, so that one that has leaked leaves a record. */
-  private record Use(String token, InetAddress from) {}
+  private record Use(String token, InetAddress from) {
+    static Use of(String token, Connection connection) {
+      return new Use(token, AddressRange.addressOf(connection.remote()));
+    }
+  }
 
   SignOns(
       Optional<IdentityProviders> providers,
@@ -72,6 +76,22 @@ final class SignOns {
     return providers.isPresent() && token.indexOf('.') >= 0;
   }
 
+  /** Whether {@link #byHeader} need not check the token's signature. */
+  boolean remembers(String token, Connection connection) {
+    return remembered(Use.of(token, connection)) != null;
+  }
+
+  private Verified remembered(Use use) {
+    Verified known = ofHeaders.getIfPresent(use);
+    return known == null || known.terms().isOver(clock.millis()) ? null : known;
+  }
+
+  /** Returns false if another thread has verified the same use meanwhile. */
+  private boolean remember(Use use, Verified token) {
+    Verified other = ofHeaders.asMap().put(use, token);
+    return other == null || other.terms().isOver(clock.millis());
+  }
+
   /** Logs a connection in by the token of a header, which never waits for the issuer. */
   Identity byHeader(String token, Connection connection) {
     Attempt attempt =
@@ -81,9 +101,9 @@ final class SignOns {
             Mechanism.OIDC.toString(),
             false);
     try {
-      Use use = new Use(token, AddressRange.addressOf(connection.remote()));
-      Verified known = ofHeaders.getIfPresent(use);
-      boolean isNew = known == null || known.terms().isOver(clock.millis());
+      Use use = Use.of(token, connection);
+      Verified known = remembered(use);
+      boolean isNew = known == null;
       if (isNew) {
         var unused = providers().fetchKey(token);
         known = providers().verify(token);
@@ -91,8 +111,7 @@ final class SignOns {
       attempt = attempt.as(nameOf(known), known.claims());
       Identity identity = bearerOf(known, connection);
       connection.identityByToken(identity);
-      if (isNew) {
-        ofHeaders.put(use, known);
+      if (isNew && remember(use, known)) {
         reports.succeeded(attempt);
       }
       return identity;
