@@ -68,7 +68,7 @@ public final class DispatcherAssembly {
         node.limits(),
         node.operations(),
         node.counters(),
-        new StreamArrival(node.data()),
+        new StreamArrival(node.data(), node.member()),
         queue,
         steps,
         end);

@@ -72,13 +72,17 @@ public final class Acknowledgement {
    * @param at the optime of the write, which is also the {@code operationTime} of the reply
    */
   public void after(Invocation invocation, WriteConcern concern, OpTime at, Runnable reporting) {
-    Runnable report = () -> invocation.guarded(reporting);
     invocation.operation().ended(OperationTimes.Part.COMMIT);
     if (invocation.transaction() != null) {
       // nothing is logged before the transaction commits
-      report.run();
+      invocation.guarded(reporting);
       return;
     }
+    Runnable report =
+        () -> {
+          durable.finish(at);
+          invocation.guarded(reporting);
+        };
     invocation.pendingReply().acknowledges(at);
     if (!concern.acknowledged() || at.equals(OpTime.NULL)) {
       report.run();

@@ -44,7 +44,7 @@ public final class Invocation {
   private Command found;
   private ReplayedCommand replayed;
   private GenericFields fields;
-  private OpTime arrivedAt;
+  private long arrivedAt;
   private Clearance clearance = Clearance.UNRESTRICTED;
   private Supplier<ZoneId> serverZone = () -> ZoneOffset.UTC;
 
@@ -106,12 +106,12 @@ public final class Invocation {
     return replayed;
   }
 
-  void arrivedAt(OpTime published) {
-    arrivedAt = published;
+  void arrivedAt(long timestamp) {
+    arrivedAt = timestamp;
   }
 
-  /** The newest entry that readers saw then; null unless {@link StreamArrival} has noted it. */
-  public OpTime arrivedAt() {
+  /** The timestamp that {@link StreamArrival} has noted; 0 if it has noted none. */
+  public long arrivedAt() {
     return arrivedAt;
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Acknowledgements that wait until an entry is durable: callbacks in a queue, released by progress,
@@ -18,10 +19,26 @@ public final class DurableWaiters {
   private record Waiter(OpTime at, Runnable acknowledge) {}
 
   private final Queue<Waiter> waiters = new ArrayDeque<>();
+  private final AtomicLong finished;
   private OpTime durable;
 
   public DurableWaiters(OpTime durable) {
     this.durable = durable;
+    this.finished = new AtomicLong(durable.timestamp());
+  }
+
+  /** The timestamp of the newest entry that is durable, or was acknowledged without that. */
+  public long finished() {
+    return finished.get();
+  }
+
+  /** Notes that an entry is durable, or is about to be acknowledged. */
+  public void finish(OpTime at) {
+    long known = finished.get();
+    while (Long.compareUnsigned(at.timestamp(), known) > 0
+        && !finished.compareAndSet(known, at.timestamp())) {
+      known = finished.get();
+    }
   }
 
   /**
@@ -45,10 +62,12 @@ public final class DurableWaiters {
   /** Starts again with another oplog; waiters of the previous one have already failed. */
   public synchronized void restart(OpTime at) {
     durable = at;
+    finished.set(at.timestamp());
   }
 
   /** Sets how far the oplog is durable, and runs the acknowledgements that this releases. */
   public void advance(OpTime to) {
+    finish(to);
     List<Waiter> released = new ArrayList<>();
     synchronized (this) {
       durable = to;

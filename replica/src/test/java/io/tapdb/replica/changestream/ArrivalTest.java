@@ -79,11 +79,27 @@ class ArrivalTest {
   @Test
   void soItIsOnASecondary() {
     var unused = member.watch("");
+    member.become(MemberState.SECONDARY);
     Pending watching = arrive(with("$readPreference: {mode: 'secondary'}"));
+    member.become(MemberState.PRIMARY);
     member.insert("c", "{_id: 1}");
     member.become(MemberState.SECONDARY);
 
     assertThat(ids(opened(watching).next(9))).containsExactly("1");
+  }
+
+  @Test
+  void aWriteInProgressIsShownButNoneThatWasAcknowledgedWithoutTheDisk() {
+    var unused = member.watch("");
+    node.threads().committing(false);
+    node.ok("{insert: 'c', documents: [{_id: 1}], writeConcern: {w: 1, j: false}}");
+    Pending writing = node.begin("test", "{insert: 'c', documents: [{_id: 2}]}");
+    assertThat(node.find("{find: 'c', filter: {_id: 2}}")).hasSize(1);
+    assertThat(writing.isDone()).isFalse();
+    Pending watching = arrive(PLAIN);
+    node.threads().committing(true);
+
+    assertThat(ids(opened(watching).next(9))).containsExactly("2");
   }
 
   @Test

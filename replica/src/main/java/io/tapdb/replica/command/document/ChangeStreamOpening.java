@@ -19,7 +19,6 @@ import io.tapdb.replica.level.FeatureLevel;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpenCursor;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
@@ -68,12 +67,12 @@ public final class ChangeStreamOpening {
   }
 
   /**
-   * The place of a stream that names none. What readers saw when its request arrived is not new,
-   * even if it was not committed yet; nor is what its session has seen on another member.
+   * The place of a stream that names none. What its session has seen on another member is not new,
+   * even if it comes here later.
    */
   private ResumeToken arrival(Invocation invocation) {
-    long arrived =
-        Objects.requireNonNullElse(invocation.arrivedAt(), node.engine().published()).timestamp();
+    long noted = invocation.arrivedAt();
+    long arrived = noted == 0 ? node.engine().published().timestamp() : noted;
     long seen = ClusterTimeWaitStep.awaitedBy(invocation.command());
     return Long.compareUnsigned(seen, arrived) > 0
         ? ResumeToken.before(seen + 1)
