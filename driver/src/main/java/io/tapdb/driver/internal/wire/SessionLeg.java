@@ -5,12 +5,8 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.tapdb.driver.TapNetworkException;
 import io.tapdb.driver.internal.bson.FieldWalk;
-import java.net.ConnectException;
-import java.security.cert.CertPathBuilderException;
-import javax.net.ssl.SSLException;
 
 /**
  * One gRPC call of a {@link SessionStream}, from its start to its end, with the commands sent on
@@ -177,41 +173,7 @@ final class SessionLeg extends ClientCall.Listener<Reply> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    endFor(describe(status), status.getCause());
-  }
-
-  private static String describe(Status status) {
-    StringBuilder what = new StringBuilder(status.getCode().name());
-    if (status.getDescription() != null) {
-      what.append(", ").append(status.getDescription());
-    }
-    for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-      if (cause instanceof SSLException tls) {
-        return describe(tls);
-      }
-      if (cause.getCause() == null && cause instanceof ConnectException) {
-        // such as "Connection refused", which needs no wrapping
-        what.setLength(0);
-        what.append(cause.getMessage());
-      } else {
-        what.append(" (").append(cause.getMessage()).append(')');
-      }
-    }
-    return what.toString();
-  }
-
-  private static String describe(SSLException failure) {
-    if (failure instanceof NotSslRecordException) {
-      return "TLS failed: the server answers without it";
-    }
-    Throwable root = failure;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    return "TLS failed: "
-        + (root instanceof CertPathBuilderException
-            ? "the server's certificate is not signed by a trusted CA (tlsCAFile)"
-            : root.getMessage());
+    endFor(BreakText.of(status), status.getCause());
   }
 
   /** Lets the drainer end the gRPC call, so that nothing is sent on a cancelled one. */
