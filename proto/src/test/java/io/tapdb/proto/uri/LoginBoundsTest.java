@@ -41,7 +41,28 @@ class LoginBoundsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "mongodb://ann:123?appName=x@db",
+        "mongodb://ann:?appName=x@db/shop",
+        "mongodb://ann:p@ss?appName=@db/shop",
+        "mongodb://ann:word/?replicaSet=x@db",
+        "tapdb://ann:123/?appName=x@db:27017",
+        "tapdb://ann:p@ss/w?w=1&authSource=x@a:1,b:2/shop",
+        "tapdb://ann:p@ss/?tlsCAFile=x@db/shop?w=1",
+        "ann:1?tlsCertificateKeyFilePassword=@db",
+      })
+  void aPasswordThatLooksLikeAnOptionIsRefused(String uri) {
+    assertThatThrownBy(() -> LoginBounds.check(uri))
+        .hasMessage(LoginBounds.notEncoded().getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "db:27017",
+        "mongodb://db?appName=me@laptop:1",
+        "mongodb://a:1,[::1]:2/shop?appName=@shop/cart@1.2",
+        "mongodb://db:1?appName=me%40laptop:1",
+        "mongodb://db:1/?tlsCertificateKeyFilePassword=p@ss?",
         "mongodb://db/shop?replicaSet=rs0",
         "mongodb://ann%40corp:p%40s%2Fs@[::1]:1/shop",
         "mongodb://ann:secret@db/?retryWrites=true&appName=@shop@",
