@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** The keys of mongod's configuration file, and what TapDB makes of them. */
 final class ConfigKeys {
   static final String PARAMETER = "setParameter.";
+  static final String PROVIDERS = PARAMETER + "oidcIdentityProviders";
   static final String ENGINE = "storage.engine";
   private static final String AUDIT_FILTER = "auditLog.filter";
   private static final String PROFILE_FILTER = "operationProfiling.filter";
@@ -70,6 +71,11 @@ final class ConfigKeys {
           "security.redactClientLogData",
           "storage.journal.enabled");
 
+  /** The options that check their own number, except memoryMB, which the launcher reads too. */
+  private static final Set<String> NUMBER_OPTIONS =
+      Set.of(
+          "cacheSizeMB", "port", "oplogSize", "oplogMinRetentionHours", "httpPort", "metricsPort");
+
   /** Sections of mongod's file whose other keys are refused, because they would be missed. */
   private static final List<String> MISSING =
       List.of("auditLog.", "net.ssl.", "net.tls.", "security.", "sharding.", "snmp.");
@@ -109,6 +115,17 @@ final class ConfigKeys {
     }
     boolean isFlag = FLAGS.contains(key) || (security != null && security.isFlag());
     return isFlag ? ValueKind.FLAG : IgnoredKeys.kind(key).orElse(ValueKind.TEXT);
+  }
+
+  /** Whether a key may take a truth value or a number, unlike a name, a path or a password. */
+  static boolean mayTakeTruthOrNumber(String key) {
+    String option = option(key).orElse(key);
+    return kind(key) == ValueKind.FLAG
+        || kind(key) == ValueKind.NUMBER
+        || NUMBER_OPTIONS.contains(option)
+        || (option.startsWith(PARAMETER) && !option.endsWith("Password"))
+        || key.startsWith(AUDIT_FILTER + ".")
+        || key.startsWith(PROFILE_FILTER + ".");
   }
 
   /** Whether a key takes a query, which YAML may write as a section. */

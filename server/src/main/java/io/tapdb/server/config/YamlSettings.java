@@ -26,7 +26,6 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 /** Reads mongod's YAML format. */
 final class YamlSettings {
   private static final LoadSettings SETTINGS = LoadSettings.builder().build();
-  private static final String PROVIDERS = ConfigKeys.PARAMETER + "oidcIdentityProviders";
   private static final String MECHANISMS = ConfigKeys.PARAMETER + "authenticationMechanisms";
 
   private final ConfigSettings settings;
@@ -42,7 +41,11 @@ final class YamlSettings {
     YamlSettings reader = new YamlSettings(path);
     Object content;
     try {
-      Optional<Node> root = new Compose(SETTINGS).composeString(text).map(YamlSettings::merged);
+      Optional<Node> root =
+          new Compose(SETTINGS)
+              .composeString(text)
+              .map(YamlSettings::merged)
+              .map(YamlSpellings::usual);
       content = new StandardConstructor(SETTINGS).constructSingleDocument(root);
       root.ifPresent(all -> reader.number("", all));
     } catch (MarkedYamlEngineException malformed) {
@@ -127,13 +130,13 @@ final class YamlSettings {
         // its settings are comments
         continue;
       }
-      if (key.equals(PROVIDERS) && entry.getValue() instanceof List<?> providers) {
+      if (key.equals(ConfigKeys.PROVIDERS) && entry.getValue() instanceof List<?> providers) {
         settings.put(key, Json.write(array(key, providers)));
         continue;
       }
       Object value = single(key, entry.getValue());
       if (!(value instanceof Map<?, ?> inner)) {
-        settings.put(key, passwords.getOrDefault(key, value.toString()));
+        settings.put(key, passwords.getOrDefault(key, YamlSpellings.text(key, value)));
       } else if (prefix.equals(ConfigKeys.PARAMETER) || ConfigKeys.isQuery(key)) {
         settings.put(key, Json.write(document(key, inner)));
       } else {
@@ -148,7 +151,7 @@ final class YamlSettings {
     for (Map.Entry<?, ?> entry : fields.entrySet()) {
       String name = String.valueOf(entry.getKey());
       String inner = key + "." + name;
-      if (key.equals(PROVIDERS) && entry.getValue() instanceof List<?> texts) {
+      if (key.equals(ConfigKeys.PROVIDERS) && entry.getValue() instanceof List<?> texts) {
         into.put(name, array(inner, texts));
         continue;
       }
