@@ -45,19 +45,35 @@ public final class Passwords {
       throw missing();
     }
     try (InputStream keys = new FileInputStream(TERMINAL)) {
-      String settings = stty("-g");
-      Thread ifInterrupted = Thread.ofPlatform().unstarted(() -> restore(settings));
-      Runtime.getRuntime().addShutdownHook(ifInterrupted);
-      try {
-        stty("-echo");
-        System.err.print(PROMPT);
-        return given(Terminals.readLine(keys));
-      } finally {
-        restore(settings);
-        Runtime.getRuntime().removeShutdownHook(ifInterrupted);
-      }
+      return askUnseen(() -> Terminals.readLine(keys));
     } catch (IOException noTerminal) {
       throw missing();
+    }
+  }
+
+  /** A way to read what is typed at the terminal. */
+  @FunctionalInterface
+  public interface Keys {
+    /** The next line, or null at the end. */
+    String readLine() throws IOException;
+  }
+
+  /**
+   * Prompts, and reads a password while the terminal does not show what is typed.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public static String askUnseen(Keys keys) throws IOException {
+    String settings = stty("-g");
+    Thread ifInterrupted = Thread.ofPlatform().unstarted(() -> restore(settings));
+    Runtime.getRuntime().addShutdownHook(ifInterrupted);
+    try {
+      stty("-echo");
+      System.err.print(PROMPT);
+      return given(keys.readLine());
+    } finally {
+      restore(settings);
+      Runtime.getRuntime().removeShutdownHook(ifInterrupted);
     }
   }
 

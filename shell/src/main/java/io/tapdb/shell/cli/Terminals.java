@@ -29,6 +29,11 @@ public final class Terminals {
     return STREAMS.contains("2");
   }
 
+  /** Whether a terminal knows no control sequences, as with {@code TERM=dumb}. */
+  public static boolean isDumb(Terminal terminal) {
+    return terminal.getType().startsWith(Terminal.TYPE_DUMB);
+  }
+
   /** Reads a line and no more, so that others can read what follows; null at the end. */
   public static String readLine(InputStream in) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

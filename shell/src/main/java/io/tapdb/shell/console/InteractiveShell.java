@@ -3,6 +3,7 @@ package io.tapdb.shell.console;
 
 import io.tapdb.driver.TapException;
 import io.tapdb.shell.cli.Passwords;
+import io.tapdb.shell.cli.Terminals;
 import io.tapdb.shell.cli.Version;
 import io.tapdb.shell.print.Printable;
 import io.tapdb.shell.script.ResultPrinter;
@@ -84,16 +85,22 @@ final class InteractiveShell {
     }
   }
 
-  /** Uses a line editor without history and completion. */
-  private static String askPassword(Terminal terminal) {
+  /**
+   * Uses a line editor without history and completion. On a dumb terminal, that would leave the
+   * echo on, and hide it by drawing the prompt again and again.
+   */
+  static String askPassword(Terminal terminal) {
     try {
+      if (Terminals.isDumb(terminal)) {
+        return Passwords.askUnseen(() -> Terminals.readLine(terminal.input()));
+      }
       return LineReaderBuilder.builder()
           .terminal(terminal)
           .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
           .parser(new DefaultParser().quoteChars(new char[0]).escapeChars(new char[0]))
           .build()
           .readLine(Passwords.PROMPT, '\0');
-    } catch (UserInterruptException | EndOfFileException givenUp) {
+    } catch (UserInterruptException | EndOfFileException | IOException givenUp) {
       throw new IllegalArgumentException("No password was entered.");
     }
   }

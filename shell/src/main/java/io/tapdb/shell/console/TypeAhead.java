@@ -17,11 +17,12 @@ final class TypeAhead implements AutoCloseable {
   private final Attributes before;
 
   /** The terminal restores its settings itself if the process exits, and is closed then. */
-  private final Thread ifExited =
-      Thread.ofPlatform().unstarted(() -> System.out.print(MARK_NO_PASTES));
+  private final Thread ifExited;
 
   TypeAhead(Terminal terminal) {
     this.terminal = terminal;
+    String atExit = ifKnown(MARK_NO_PASTES);
+    this.ifExited = Thread.ofPlatform().unstarted(() -> System.out.print(atExit));
     // otherwise the terminal would show input at once, and cut long lines
     this.before = Terminals.readKeys(terminal);
     Runtime.getRuntime().addShutdownHook(ifExited);
@@ -33,8 +34,12 @@ final class TypeAhead implements AutoCloseable {
     print(MARK_PASTES);
   }
 
+  private String ifKnown(String control) {
+    return Terminals.isDumb(terminal) ? "" : control;
+  }
+
   private void print(String control) {
-    terminal.writer().print(control);
+    terminal.writer().print(ifKnown(control));
     terminal.flush();
   }
 
