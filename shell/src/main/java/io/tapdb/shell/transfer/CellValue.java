@@ -107,8 +107,8 @@ final class CellValue {
   }
 
   /** Whether it is a number in JSON notation. */
-  private static boolean isNumber(String text) {
-    int i = text.charAt(0) == '-' ? 1 : 0;
+  static boolean isNumber(String text) {
+    int i = text.startsWith("-") ? 1 : 0;
     int whole = digits(text, i);
     if (whole == i || (text.charAt(i) == '0' && whole > i + 1)) {
       return false;

@@ -3,21 +3,15 @@ package io.tapdb.shell.transfer;
 
 import io.tapdb.shell.print.Plural;
 import io.tapdb.shell.transfer.CsvRows.Row;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PushbackReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.nio.charset.Charset;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
+import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.BsonValue;
@@ -33,150 +27,71 @@ final class CsvSource implements DocumentSource {
   static final CSVFormat FORMAT =
       CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL_NON_NULL).get();
 
-  private static final int SAMPLE = 1 << 16;
   private static final int ROUGH_BYTES_OF_VALUE = 24;
 
-  private final TextInput in;
-  private final Consumer<String> notes;
-  private final CsvRows rows;
-  private final long top;
+  private final Table table;
   private final List<String> names;
-  private final CellReader cells;
-  private final boolean hasMarks;
-  private long marks;
+  private final Set<String> text;
+  private final List<Notation> notations;
+  private final Consumer<String> notes;
+
+  private CsvSource(
+      Table table, Set<String> text, List<Notation> notations, Consumer<String> notes) {
+    this.table = table;
+    this.names = table.names();
+    this.text = text;
+    this.notations = notations;
+    this.notes = notes;
+  }
 
   /**
-   * Detects the layout of the table.
+   * Surveys a table, and begins to read it again. Of a pipe whose decimal mark is given, only the
+   * beginning is surveyed, so it may be of any length.
    *
+   * @param encoding its encoding, or null to detect it
+   * @param timeField the column that is imported as dates, or null
+   * @param progress shows how far the survey is
    * @param notes gets hints for the user
-   * @throws IllegalArgumentException if the layout is ambiguous, or a column has an invalid field
-   *     name
+   * @throws IllegalArgumentException if its layout or its numbers are ambiguous, or a column has an
+   *     invalid field name
    */
-  CsvSource(TextInput in, TableOptions options, Consumer<String> notes) throws IOException {
-    this.in = in;
-    this.notes = notes;
-    Reader text =
-        new BufferedReader(
-            new InputStreamReader(in, Encodings.decoder(StandardCharsets.UTF_8)), SAMPLE);
-    int skipped = options.skipLines() == null ? 0 : options.skipLines();
-    skip(text, skipped);
-    char[] sample = new char[SAMPLE];
-    int length = fill(text, sample);
-    String beginning = new String(sample, 0, length);
-    TableShape shape = TableShape.of(beginning, length < SAMPLE, skipped, options);
-    this.hasMarks = !options.isRaw() && TextMark.exportedColumns(beginning) > 0;
-    shape.notes().forEach(notes);
-    PushbackReader all = new PushbackReader(text, SAMPLE);
-    all.unread(sample, 0, length);
-    this.rows = new CsvRows(all, shape.separator(), skipped);
-    this.top = shape.top();
-    this.names =
-        checked(
-            options.fields().isEmpty()
-                ? shape.names().stream().map(this::nameIn).toList()
-                : options.fields().stream().map(TextMark::trimmed).toList());
-    this.cells =
-        new CellReader(names, textColumns(options.text()), options.decimal(), rows::isQuoted);
+  static CsvSource open(
+      InputFile input,
+      Charset encoding,
+      TableOptions options,
+      String timeField,
+      Supplier<Progress> progress,
+      Consumer<String> notes)
+      throws IOException {
+    input.keep(options.decimal() == null);
+    TableSurvey survey;
+    Progress shown = progress.get();
+    try (shown) {
+      survey = TableSurvey.of(pass(input, encoding, options, note -> {}), options, timeField);
+    }
+    input.rewind();
+    Table table = pass(input, encoding, options, notes);
+    if (table.names().size() != survey.notations().size()) {
+      throw new IOException("it has changed while it was read");
+    }
+    survey.notes().forEach(notes);
+    return new CsvSource(table, options.text(table.names()), survey.notations(), notes);
   }
 
-  private Set<String> textColumns(List<String> given) {
-    Set<String> columns = new HashSet<>();
-    for (String cell : given) {
-      String name = cell.strip();
-      if (name.isEmpty() || !names.contains(name)) {
-        throw new IllegalArgumentException(
-            "--text names '"
-                + name
-                + "', which is no column; there are "
-                + String.join(", ", names));
-      }
-      columns.add(name);
-    }
-    return columns;
-  }
-
-  private static void skip(Reader text, int lines) throws IOException {
-    for (int left = lines; left > 0; ) {
-      int c = text.read();
-      if (c < 0) {
-        return;
-      }
-      left -= c == '\n' ? 1 : 0;
-    }
-  }
-
-  private static int fill(Reader text, char[] into) throws IOException {
-    int length = 0;
-    while (length < into.length) {
-      int count = text.read(into, length, into.length - length);
-      if (count < 0) {
-        break;
-      }
-      length += count;
-    }
-    return length;
-  }
-
-  private String nameIn(String cell) {
-    if (cell != null && hasMarks && TextMark.isOnName(cell)) {
-      marks++;
-      return cell.substring(1);
-    }
-    return cell == null ? "" : TextMark.trimmed(cell);
-  }
-
-  /** The column names; columns with an empty name are skipped. */
-  private static List<String> checked(List<String> given) {
-    List<String> names = new ArrayList<>();
-    Map<String, Integer> columns = new HashMap<>();
-    for (String name : given) {
-      names.add(name);
-      if (name.isEmpty()) {
-        continue;
-      }
-      Integer before = columns.put(name, names.size());
-      if (before != null) {
-        throw new IllegalArgumentException(
-            "columns "
-                + before
-                + " and "
-                + names.size()
-                + " are both named '"
-                + name
-                + "'; --fields names the columns, with --skip-lines 1 in place of the first line");
-      }
-      if (name.startsWith("$")
-          || name.startsWith(".")
-          || name.endsWith(".")
-          || name.contains("..")) {
-        throw new IllegalArgumentException(
-            "column "
-                + names.size()
-                + " is named '"
-                + name
-                + "', which no field can be: a name does not begin with $, and a dot stands between"
-                + " names; --fields names the columns, with --skip-lines 1 in place of the first"
-                + " line");
-      }
-    }
-    return names;
+  private static Table pass(
+      InputFile input, Charset encoding, TableOptions options, Consumer<String> notes)
+      throws IOException {
+    return new Table(TextInput.open(input.content(), encoding, notes), options, notes);
   }
 
   @Override
   public Entry next() throws IOException {
-    Row row = rows.next();
-    while (row != null && (row.line() <= top || row.isBlank())) {
-      row = rows.next();
-    }
+    Row row = table.next();
     if (row == null) {
-      String hint = cells.hint();
-      if (hint != null) {
-        notes.accept(hint);
-      }
-      if (marks > 0) {
+      if (table.marks() > 0) {
         notes.accept(
             "the ' that export writes in front of text was removed from "
-                + Plural.of(marks, "cell")
+                + Plural.of(table.marks(), "cell")
                 + "; --raw keeps it");
       }
       return null;
@@ -186,11 +101,6 @@ final class CsvSource implements DocumentSource {
 
   private Entry read(Row row) {
     int width = row.width();
-    if (width > names.size() || (row.doubtful() && row.cells().size() != names.size())) {
-      return Entry.rejected(
-          row.line(),
-          "it has " + Plural.of(width, "value") + ", the first line names " + names.size());
-    }
     BsonDocument document = new BsonDocument();
     int bytes = 0;
     for (int i = 0; i < width; i++) {
@@ -199,7 +109,7 @@ final class CsvSource implements DocumentSource {
         continue;
       }
       String problem = problemOf(cell, i);
-      problem = problem == null ? put(document, names.get(i), valueOf(cell, i)) : problem;
+      problem = problem == null ? put(document, names.get(i), valueOf(row, i)) : problem;
       if (problem != null) {
         return Entry.rejected(row.line(), problem);
       }
@@ -208,18 +118,23 @@ final class CsvSource implements DocumentSource {
     return Entry.of(row.line(), document, bytes);
   }
 
-  private BsonValue valueOf(String cell, int column) {
-    String text = hasMarks ? TextMark.remove(cell) : cell;
-    if (text.length() == cell.length() || !rows.isQuoted(column)) {
-      return cells.read(column, cell);
+  private BsonValue valueOf(Row row, int column) {
+    String cell = row.cells().get(column);
+    if (table.isMarked(row, column)) {
+      return new BsonString(TextMark.remove(cell));
     }
-    marks++;
-    return new BsonString(text);
+    if (text.contains(names.get(column))) {
+      return new BsonString(cell);
+    }
+    if (CellValue.isBoolean(cell) && !table.isQuoted(column)) {
+      return BsonBoolean.valueOf(Boolean.parseBoolean(cell));
+    }
+    return notations.get(column).read(cell);
   }
 
   private String problemOf(String cell, int column) {
     if (cell.indexOf(Encodings.BROKEN) >= 0) {
-      return "it is not " + in.encoding();
+      return "it is not " + table.encoding();
     }
     return names.get(column).isEmpty() ? "column " + (column + 1) + " has no name" : null;
   }

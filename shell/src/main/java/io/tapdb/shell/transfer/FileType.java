@@ -2,10 +2,10 @@
 package io.tapdb.shell.transfer;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The type of a file to import. */
 enum FileType {
@@ -51,15 +51,22 @@ enum FileType {
    * Opens a file of this type.
    *
    * @param encoding its encoding, or null to detect it
+   * @param timeField the field that is imported as a date, or null
+   * @param progress shows how far the survey of a table is
    * @param notes gets hints for the user about how the file is read
    */
   DocumentSource open(
-      InputStream in, Charset encoding, TableOptions options, Consumer<String> notes)
+      InputFile input,
+      Charset encoding,
+      TableOptions options,
+      String timeField,
+      Supplier<Progress> progress,
+      Consumer<String> notes)
       throws IOException {
-    if (this == BSON) {
-      return new BsonSource(in);
-    }
-    TextInput text = TextInput.open(in, encoding, notes);
-    return this == CSV ? new CsvSource(text, options, notes) : new JsonSource(text);
+    return switch (this) {
+      case JSON -> new JsonSource(TextInput.open(input.content(), encoding, notes));
+      case CSV -> CsvSource.open(input, encoding, options, timeField, progress, notes);
+      case BSON -> new BsonSource(input.content());
+    };
   }
 }

@@ -6,9 +6,7 @@ import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapDatabase;
 import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.cli.Passwords;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -26,6 +24,9 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class ImportCommand implements Callable<Integer> {
+  /** The survey of a smaller table is over before anybody waits for it. */
+  private static final long LONG_SURVEY_BYTES = 10 << 20;
+
   @Mixin private TransferTarget target;
 
   @Option(
@@ -86,21 +87,19 @@ public final class ImportCommand implements Callable<Integer> {
     }
     series.check();
     try (InputFile input = InputFile.open(file)) {
-      InputStream content = new BufferedInputStream(input.content());
       if (type == null) {
-        type = named == FileType.BSON && !BsonSource.beginsIn(content) ? FileType.JSON : named;
+        type =
+            named == FileType.BSON && !BsonSource.beginsIn(input.content()) ? FileType.JSON : named;
       }
       Rejections rejections = new Rejections(System.err, type.unit());
-      DocumentSource source =
-          series.dated(
-              type.open(content, charset(), table, note -> System.err.println("note: " + note)));
+      DocumentSource source = series.dated(open(input));
       TapDatabase database = client.database(target.database(client));
       TapCollection<BsonDocument> collection =
           database.collection(target.collection(), new BsonDocumentCodec());
       BeforeImport prepared = new BeforeImport(source, () -> prepare(database));
       Importer importer = new Importer(collection, mode, stopOnError, rejections);
       Summary summary = new Summary(importer, rejections, target.namespace(client));
-      try (Progress progress = progress(input)) {
+      try (Progress progress = progress("import", input)) {
         IfInterrupted telling = new IfInterrupted(() -> summary.endAndTell(progress));
         try {
           importer.run(prepared, progress::update);
@@ -118,6 +117,16 @@ public final class ImportCommand implements Callable<Integer> {
       }
       return rejections.count() == 0 ? 0 : Connection.FAILED;
     }
+  }
+
+  private DocumentSource open(InputFile input) throws IOException {
+    return type.open(
+        input,
+        charset(),
+        table,
+        series.timeField(),
+        () -> input.size() < LONG_SURVEY_BYTES ? Progress.none() : progress("check", input),
+        note -> System.err.println("note: " + note));
   }
 
   private void prepare(TapDatabase database) {
@@ -189,7 +198,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private Progress progress(InputFile input) {
-    return noProgress ? Progress.none() : Progress.ofBytes("import", input.size(), input::read);
+  private Progress progress(String task, InputFile input) {
+    return noProgress ? Progress.none() : Progress.ofBytes(task, input.size(), input::read);
   }
 }

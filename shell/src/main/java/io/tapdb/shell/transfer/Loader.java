@@ -21,12 +21,13 @@ public final class Loader {
    */
   public static long file(TapCollection<BsonDocument> target, String name)
       throws IOException, InterruptedException {
-    try (InputFile input = InputFile.open(name);
-        Progress progress = Progress.ofBytes("import", input.size(), input::read)) {
+    try (InputFile input = InputFile.open(name)) {
       FileType type = FileType.ofName(name);
       DocumentSource source =
-          type.open(input.content(), null, new TableOptions(), System.err::println);
-      return importer(target, type).run(source, progress::update);
+          type.open(input, null, new TableOptions(), null, Progress::none, System.err::println);
+      try (Progress progress = Progress.ofBytes("import", input.size(), input::read)) {
+        return importer(target, type).run(source, progress::update);
+      }
     }
   }
 

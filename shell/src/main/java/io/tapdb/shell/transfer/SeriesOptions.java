@@ -81,6 +81,11 @@ final class SeriesOptions {
         .isEmpty();
   }
 
+  /** The field that is read as a date, or null. */
+  String timeField() {
+    return timeField;
+  }
+
   /** The documents with dates in their time field, if there is one. */
   DocumentSource dated(DocumentSource source) {
     return timeField == null ? source : new DatedSource(source, timeField);

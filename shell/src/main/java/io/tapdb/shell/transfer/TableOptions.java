@@ -1,11 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.transfer;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** Options about the layout of a table; everything not given is detected. */
 final class TableOptions {
+  private static final Pattern DECIMAL = Pattern.compile("(?:(.*\\S.*)=)?([,.])");
+
   @Option(
       names = "--separator",
       paramLabel = "CHAR",
@@ -28,11 +37,11 @@ final class TableOptions {
 
   @Option(
       names = "--decimal",
-      paramLabel = ",|.",
+      paramLabel = "[NAME=],|.",
       description =
-          "decimal mark of a table: , as in 1.250,50 or . as in 1,250.50"
-              + " (default: as in JSON, anything else is text)")
-  private String decimal;
+          "decimal mark of a table, or of one column: , as in 1.250,50 or . as in 1,250.50;"
+              + " may be repeated (default: detected)")
+  private List<String> decimals = List.of();
 
   @Option(
       names = "--text",
@@ -59,7 +68,7 @@ final class TableOptions {
     return separator != null
         || skipLines != null
         || !fields.isEmpty()
-        || decimal != null
+        || !decimals.isEmpty()
         || !text.isEmpty()
         || raw;
   }
@@ -92,12 +101,35 @@ final class TableOptions {
     return fields;
   }
 
-  /** The decimal mark, or null for numbers as in JSON. */
-  Character decimal() {
-    if (decimal != null && !decimal.equals(",") && !decimal.equals(".")) {
-      throw new IllegalArgumentException("--decimal must be , or . and not '" + decimal + "'");
+  /** The decimal mark of the whole table, or null to detect it. */
+  Notation decimal() {
+    return decimals().get("");
+  }
+
+  /** The decimal marks of single columns, which have to be among those of the table. */
+  Map<String, Notation> decimals(List<String> columns) {
+    Map<String, Notation> marks = decimals();
+    marks.remove("");
+    marks.keySet().forEach(name -> column("--decimal", name, columns));
+    return marks;
+  }
+
+  /** The decimal marks by column; that of the table has the empty name. */
+  private Map<String, Notation> decimals() {
+    Map<String, Notation> marks = new LinkedHashMap<>();
+    for (String given : decimals) {
+      Matcher parts = DECIMAL.matcher(given);
+      if (!parts.matches()) {
+        throw new IllegalArgumentException(
+            "--decimal must be , or . or the same after NAME=, and not '" + given + "'");
+      }
+      Notation mark = parts.group(2).equals(",") ? Notation.COMMA : Notation.POINT;
+      Notation before = marks.put(parts.group(1) == null ? "" : parts.group(1).strip(), mark);
+      if (before != null && before != mark) {
+        throw new IllegalArgumentException("--decimal " + given + " contradicts an earlier one");
+      }
     }
-    return decimal == null ? null : decimal.charAt(0);
+    return marks;
   }
 
   /** Whether cells are read without looking for a {@link TextMark}. */
@@ -105,8 +137,23 @@ final class TableOptions {
     return raw;
   }
 
-  /** The columns that are always text. */
-  List<String> text() {
-    return text;
+  /** The columns that are always text, which have to be among those of the table. */
+  Set<String> text(List<String> columns) {
+    return text.stream()
+        .map(name -> column("--text", name.strip(), columns))
+        .collect(Collectors.toSet());
+  }
+
+  private static String column(String option, String name, List<String> columns) {
+    if (name.isEmpty() || !columns.contains(name)) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "%s names '%s', which is no column; there are %s",
+              option,
+              name,
+              String.join(", ", columns)));
+    }
+    return name;
   }
 }

@@ -72,7 +72,8 @@ final class TextMark {
     return first <= ' '
         || BEGINNINGS.indexOf(first) >= 0
         || CellValue.isBoolean(text)
-        || (!Character.isLetter(first) && FIGURE.matcher(text).matches());
+        || (!Character.isLetter(first) && FIGURE.matcher(text).matches())
+        || Figure.of(text) != Figure.WORD;
   }
 
   /**

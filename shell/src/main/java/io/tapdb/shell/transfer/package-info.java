@@ -10,5 +10,9 @@
  * {@code TextInput} converts text to UTF-8, from the encoding that {@code Encodings} detects.
  * {@code DocumentScanner} splits JSON into documents; {@code CsvRows} splits tables, once {@code
  * TableShape} has detected separator and header.
+ *
+ * <p>A {@code Table} is read twice. {@code TableSurvey} counts each column's kinds of {@code
+ * Figure} in a {@code ColumnSurvey}, and {@code Notations} decides from them how the column writes
+ * numbers. Only then does {@code CsvSource} make documents.
  */
 package io.tapdb.shell.transfer;

@@ -32,9 +32,8 @@ class SourceTest {
     return new JsonSource(text(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static CsvSource csvSource(String text) throws IOException {
-    return new CsvSource(
-        text(text.getBytes(StandardCharsets.UTF_8)), new TableOptions(), note -> {});
+  private static List<Entry> rows(String text) throws IOException {
+    return Tables.read(text, note -> {});
   }
 
   private static List<Entry> all(DocumentSource source) throws IOException {
@@ -46,7 +45,7 @@ class SourceTest {
   }
 
   private static List<BsonDocument> csv(String text) throws IOException {
-    return all(csvSource(text)).stream().map(Entry::document).toList();
+    return rows(text).stream().map(Entry::document).toList();
   }
 
   private static BsonDocument json(String text) throws IOException {
@@ -171,7 +170,7 @@ class SourceTest {
 
   @Test
   void rowsThatDoNotFitTheHeaderAreRejectedByLine() throws IOException {
-    List<Entry> entries = all(csvSource("a,b\n1,2\n1\n1,2,3\n5,6\n"));
+    List<Entry> entries = rows("a,b\n1,2\n1\n1,2,3\n5,6\n");
 
     assertThat(entries).extracting(Entry::line).containsExactly(2L, 3L, 4L, 5L);
     assertThat(entries.get(1).document()).isEqualTo(new BsonDocument("a", new BsonInt32(1)));
@@ -181,9 +180,9 @@ class SourceTest {
 
   @Test
   void clashingNamesAreRejected() throws IOException {
-    assertThat(all(csvSource("a,a.b\n1,2\n")).getFirst().problem())
+    assertThat(rows("a,a.b\n1,2\n").getFirst().problem())
         .isEqualTo("'a' would be a value and a document");
-    assertThatThrownBy(() -> csvSource("a,,c\n1,2,3\n"))
+    assertThatThrownBy(() -> rows("a,,c\n1,2,3\n"))
         .hasMessageStartingWith("column 2 has values, but line 1 does not name it; --fields");
   }
 

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.tapdb.shell.transfer.DocumentSource.Entry;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.bson.BsonDocument;
@@ -26,14 +24,7 @@ class TableTest {
   private final List<String> notes = new ArrayList<>();
 
   private List<Entry> read(String table, String... options) throws IOException {
-    byte[] bytes = table.getBytes(StandardCharsets.UTF_8);
-    TextInput in = TextInput.open(new ByteArrayInputStream(bytes), null, notes::add);
-    CsvSource source = new CsvSource(in, TableOptions.of(options), notes::add);
-    List<Entry> all = new ArrayList<>();
-    for (Entry entry = source.next(); entry != null; entry = source.next()) {
-      all.add(entry);
-    }
-    return all;
+    return Tables.read(table, notes::add, options);
   }
 
   private List<BsonDocument> documents(String table, String... options) throws IOException {
@@ -139,7 +130,7 @@ class TableTest {
   }
 
   @Test
-  void numbersAreReadAsTheOptionSaysAndOtherwiseHinted() throws IOException {
+  void numbersAreReadAsTheOptionSays() throws IOException {
     String comma = "name;price\na;1.250,50\nb;75,25\nc;3.000\nd;-2\n";
     assertThat(documents(comma, "--decimal", ","))
         .extracting(row -> row.getNumber("price").doubleValue())
@@ -148,12 +139,6 @@ class TableTest {
         .extracting(row -> row.getNumber("p").doubleValue())
         .containsExactly(1250.5, 3000.0, 12.75);
     assertThat(notes).isEmpty();
-
-    assertThat(documents(comma).getFirst().getString("price").getValue()).isEqualTo("1.250,50");
-    assertThat(notes)
-        .singleElement()
-        .asString()
-        .contains("stored as text in 'price'; --decimal , reads them");
   }
 
   @Test

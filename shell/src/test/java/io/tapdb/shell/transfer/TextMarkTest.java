@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.shell.transfer.DocumentSource.Entry;
 import io.tapdb.testkit.Seeds;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TextMarkTest {
   private static final List<String> PIECES =
       List.of(
-          "'~'~=~+~-~@~\t~\r~\n~\r\n~ ~\u00a0~\"~,~;~|~0~7~12~e~true~FALSE~{~}~[~]~a: 1~SUM(A1)~x~語~🙂~\uff1d"
+          "'~'~=~+~-~@~\t~\r~\n~\r\n~ ~\u00a0~\"~,~;~|~0~7~12~250~\u2212~e~true~FALSE~{~}~[~]~a: 1~SUM(A1)~x~語~🙂~\uff1d"
               .split("~"));
 
   private final List<String> notes = new ArrayList<>();
@@ -51,11 +49,8 @@ class TextMarkTest {
   }
 
   private List<BsonDocument> load(String table, String... options) throws IOException {
-    byte[] bytes = table.getBytes(StandardCharsets.UTF_8);
-    TextInput in = TextInput.open(new ByteArrayInputStream(bytes), null, notes::add);
-    CsvSource source = new CsvSource(in, TableOptions.of(options), notes::add);
     List<BsonDocument> all = new ArrayList<>();
-    for (Entry entry = source.next(); entry != null; entry = source.next()) {
+    for (Entry entry : Tables.read(table, notes::add, options)) {
       assertThat(entry.problem()).isNull();
       all.add(entry.document());
     }

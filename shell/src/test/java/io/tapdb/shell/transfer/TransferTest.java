@@ -376,6 +376,18 @@ class TransferTest {
   }
 
   @Test
+  void aTableOfUnknownNotationNeitherDropsNorStores() throws IOException {
+    Path table = Files.writeString(directory.resolve("stock.csv"), "item;qty\ncup;12\npot;1.250\n");
+    assertThat(transfer("import", name, table, "--decimal", ",").err()).contains("2 documents");
+    var before = contents(name);
+
+    ToolRun run = transfer("import", name, table, "--drop");
+
+    assertThat(run.err()).startsWith("tapdb: column 'qty' has '1.250' in line 3");
+    assertThat(contents(name)).hasSize(2).isEqualTo(before);
+  }
+
+  @Test
   void oneRowInAnotherEncodingCostsOnlyItself() throws IOException {
     StringBuilder rows = new StringBuilder("id,name\n");
     for (int i = 1; i <= 3000; i++) {
