@@ -49,7 +49,8 @@ public final class WatchedDisk implements LogDisk {
     WatchedDisk watched = new WatchedDisk(disk);
     for (String name : WATCHED) {
       byte[] bytes = disk.read(name);
-      if (bytes != null) {
+      // a wrong read must not become what the file should hold
+      if (bytes != null && MemberFiles.isSound(bytes)) {
         watched.known.put(name, new Content(bytes));
       }
     }

@@ -14,6 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The file {@code FORMAT} of a data directory: the format version, and the storage engine that
@@ -30,6 +33,8 @@ final class DirectoryFormat implements DirectoryMark {
   private static final String ENGINE_KEY = "engine";
   private static final String DATA_KEY = "data";
   private static final int FIRST = 1;
+  private static final Pattern BEGINNING =
+      Pattern.compile("format: [1-9]\\d*(?: \\((.*)\\))?\nengine: (?:rocksdb|memory)\n");
 
   private final FileDisk disk;
   private final String engine;
@@ -59,7 +64,7 @@ final class DirectoryFormat implements DirectoryMark {
       first.set(0, 0);
       return first;
     }
-    new FormatTwin(new FileDisk(directory)).mend();
+    new FormatTwin(new FileDisk(directory)).mend(DirectoryFormat::isDeliberate);
     Map<String, String> found = read(file);
     String format = found.get(FORMAT_KEY);
     int level = level(format);
@@ -143,6 +148,28 @@ final class DirectoryFormat implements DirectoryMark {
     return level == 0 ? "" + number : number + " (" + FeatureLevel.versions(level) + ")";
   }
 
+  private static String text(int level, int data, String engine) {
+    String text = FORMAT_KEY + ": " + format(level) + "\n" + ENGINE_KEY + ": " + engine + "\n";
+    return data == level ? text : text + DATA_KEY + ": " + format(data) + "\n";
+  }
+
+  /**
+   * Whether this version writes that very text, or it names a later format and no version that this
+   * one knows. The latter is refused, so it never replaces the twin.
+   */
+  private static boolean isDeliberate(String text) {
+    Matcher lines = BEGINNING.matcher(text);
+    if (!lines.lookingAt()) {
+      return false;
+    }
+    StoredFormat said = describe(parse(text.lines().toList()));
+    if (said.level() >= 0) {
+      return text.equals(text(said.level(), said.dataLevel(), said.engine()));
+    }
+    return IntStream.rangeClosed(1, FeatureLevel.NEWEST)
+        .noneMatch(known -> FeatureLevel.versions(known).equals(lines.group(1)));
+  }
+
   @Override
   public int level() {
     return level;
@@ -186,12 +213,8 @@ final class DirectoryFormat implements DirectoryMark {
 
   @Override
   public synchronized void set(int newLevel, int newData) throws IOException {
-    String content =
-        FORMAT_KEY + ": " + format(newLevel) + "\n" + ENGINE_KEY + ": " + engine + "\n";
-    if (newData != newLevel) {
-      content += DATA_KEY + ": " + format(newData) + "\n";
-    }
-    // after a crash, an outdated twin could take the change for a flipped bit
+    String content = text(newLevel, newData, engine);
+    // after a crash, an outdated twin could take the change for damage
     hasTwin = false;
     new FormatTwin(disk).delete();
     disk.replace(FILE, content.getBytes(StandardCharsets.US_ASCII));

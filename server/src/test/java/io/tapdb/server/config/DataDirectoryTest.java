@@ -64,6 +64,33 @@ class DataDirectoryTest {
   }
 
   @Test
+  void anyWrongByteOfTheFormatIsMendedAndNeverReachesItsTwin() throws IOException {
+    try (DataDirectory first = DataDirectory.open(directory, "rocksdb")) {
+      first.mark().set(3, 2);
+    }
+    Path format = directory.resolve("FORMAT");
+    byte[] intact = Files.readAllBytes(format);
+    for (int at = 0; at < intact.length; at++) {
+      byte[] damaged = intact.clone();
+      damaged[at] ^= (byte) (at % 2 == 0 ? 0x0c : 0xa3);
+      Files.write(format, damaged);
+      DataDirectory.open(directory, "rocksdb").close();
+      assertThat(format).as("byte %d", at).hasBinaryContent(intact);
+    }
+    Files.write(format, new byte[512]);
+    DataDirectory.open(directory, "rocksdb").close();
+    assertThat(format).hasBinaryContent(intact);
+  }
+
+  @Test
+  void aLaterFormatBesideATwinIsStillRefused() throws IOException {
+    DataDirectory.open(directory, "rocksdb").close();
+    Files.writeString(directory.resolve("FORMAT"), "format: 99\nengine: rocksdb\n");
+    assertThatThrownBy(() -> DataDirectory.open(directory, "rocksdb"))
+        .hasMessageContaining("format 99");
+  }
+
+  @Test
   void aDirectoryOfAHigherLevelSaysWhichVersionItTakes() throws IOException {
     try (DataDirectory first = DataDirectory.open(directory, "rocksdb")) {
       assertThat(first.mark().level()).isZero();
