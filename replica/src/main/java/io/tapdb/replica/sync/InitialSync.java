@@ -33,7 +33,8 @@ public final class InitialSync implements Recopying {
   private static final int CHUNK_BYTES = 2 << 20;
   private static final String USUAL_ADVICE = "Check the connection and the free disk space";
   private static final String DAMAGE_ADVICE =
-      "Bring a member with sound data into the set, or restore a backup if there is none";
+      "If the source is damaged, bring a member with intact data into the set, or restore a backup"
+          + " if there is none";
 
   private final SyncRepairContext context;
   private final int chunkBytes;
@@ -442,7 +443,7 @@ public final class InitialSync implements Recopying {
         .ports()
         .onFault()
         .accept(
-            new IOException(
+            new InitialSyncFailedException(
                 "initial sync failed in "
                     + reports.status().maxAttempts()
                     + " attempts, the last time because "

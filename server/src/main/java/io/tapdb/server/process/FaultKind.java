@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import io.tapdb.replica.sync.InitialSyncFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -17,6 +18,10 @@ enum FaultKind {
   DISK(
       "a file could not be read or written: check the disk and start the node again; if it stops"
           + " again although the disk is fine, keep a copy of its folder and report this line"),
+
+  /** An initial sync has used up its attempts, which says nothing about this node's disk. */
+  COPY(
+      "it has failed to copy the data of another member: do what the error says, and start it again"),
 
   /** Any other fault. It may happen again when the next start replays the oplog. */
   INVARIANT(
@@ -36,6 +41,9 @@ enum FaultKind {
     for (int depth = 0; cause != null && depth < 100; depth++) {
       if (cause instanceof OutOfMemoryError) {
         return MEMORY;
+      }
+      if (cause instanceof InitialSyncFailedException) {
+        return COPY;
       }
       if (cause instanceof IOException || cause instanceof UncheckedIOException) {
         found = DISK;

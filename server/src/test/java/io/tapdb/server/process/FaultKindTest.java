@@ -3,6 +3,7 @@ package io.tapdb.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.replica.sync.InitialSyncFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,12 @@ class FaultKindTest {
         .isEqualTo(FaultKind.INVARIANT);
     assertThat(FaultKind.of(new AssertionError(new OutOfMemoryError("direct buffer memory"))))
         .isEqualTo(FaultKind.MEMORY);
+  }
+
+  @Test
+  void aMemberWhoseSourceIsDamagedIsNotToldToCheckItsDisk() {
+    FaultKind kind = FaultKind.of(new InitialSyncFailedException("a:1 cannot be copied"));
+    assertThat(kind.message()).contains("another member").doesNotContain("disk");
   }
 
   @Test
