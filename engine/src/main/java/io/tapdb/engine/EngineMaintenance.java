@@ -49,6 +49,11 @@ public final class EngineMaintenance {
     replicated.store().maintenance().stopFlushes();
   }
 
+  /** Ends {@link #stopFlushes}. */
+  public void resumeFlushes() {
+    replicated.store().maintenance().resumeFlushes();
+  }
+
   /**
    * Lets the stable store, if it is still empty, stand for the state at an entry before any data.
    */

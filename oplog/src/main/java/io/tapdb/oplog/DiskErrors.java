@@ -11,8 +11,13 @@ public final class DiskErrors {
 
   private DiskErrors() {}
 
-  /** Whether a read has failed because the disk has lost what was written. */
+  /** Whether a read has failed because the disk does not deliver what was written. */
   public static boolean isOfMedium(Exception failure) {
-    return OF_MEDIUM.stream().anyMatch(String.valueOf(failure.getMessage())::contains);
+    return isOfMedium(String.valueOf(failure.getMessage()));
+  }
+
+  /** The same for the text of an error. */
+  public static boolean isOfMedium(String message) {
+    return OF_MEDIUM.stream().anyMatch(message::contains);
   }
 }

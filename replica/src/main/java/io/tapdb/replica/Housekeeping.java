@@ -4,6 +4,7 @@ package io.tapdb.replica;
 import io.tapdb.replica.auth.access.UserDirectoryCache;
 import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.data.Standstill;
 import io.tapdb.replica.data.StoreAccounts;
 import io.tapdb.replica.link.feed.Feeds;
 import io.tapdb.replica.node.MemoryRefill;
@@ -102,6 +103,24 @@ final class Housekeeping {
           context.requestHooks().compatibility().refresh();
           comparison.tick();
         });
+  }
+
+  /**
+   * Reopens the data of a node without a set when a read error has passed that had stopped them.
+   *
+   * @param opened runs afterwards
+   */
+  void startResuming(Runnable opened) {
+    Standstill standstill = data.standstill();
+    repeat(
+        DEFAULTS_MILLIS,
+        () ->
+            data.use(
+                () -> {
+                  if (standstill.canEnd()) {
+                    standstill.end(() -> data.use(opened));
+                  }
+                }));
   }
 
   /** Lets cursors and documents before changes expire, and ticks the feeds. */

@@ -116,6 +116,7 @@ final class NodeAssembly {
     this.cursors =
         new Cursors(
             ports.random(), ports.clock(), settings.limits().openCursors(), memory.cursors());
+    data.standstill().interruptBy(this::interrupt);
   }
 
   private void mendFiles() throws IOException {

@@ -180,14 +180,9 @@ public final class ReplicaNode implements AutoCloseable {
       comparison.start();
       housekeeping.startSettingsRefresh(comparison);
       context.requestHooks().flow().start();
-    } else if (context.member().formerSet().isEmpty()) {
-      // An index build ends with a write, so the node leads before it resumes any.
-      context.engine().role().lead(STANDALONE_TERM);
-      context.engine().resumeBuilds(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
-    } else if (context.member().isBackup()) {
-      context.engine().role().refuseWrites(ErrorCode.ILLEGAL_OPERATION, Membership.READ_ONLY);
     } else {
-      refuseWrites(context.member().formerSet());
+      decideAlone();
+      housekeeping.startResuming(this::decideAlone);
     }
 
     // What follows may write, so it comes after that decision.
@@ -201,6 +196,19 @@ public final class ReplicaNode implements AutoCloseable {
 
     // Last, because a standalone node writes its first user within this call.
     new RequestedUsers(context, ports.stores().userRequests()).start();
+  }
+
+  /** Tells the engine of a node without a set whether it takes writes. */
+  private void decideAlone() {
+    if (context.member().formerSet().isEmpty()) {
+      // An index build ends with a write, so the node leads before it resumes any.
+      context.engine().role().lead(STANDALONE_TERM);
+      context.engine().resumeBuilds(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
+    } else if (context.member().isBackup()) {
+      context.engine().role().refuseWrites(ErrorCode.ILLEGAL_OPERATION, Membership.READ_ONLY);
+    } else {
+      refuseWrites(context.member().formerSet());
+    }
   }
 
   /**

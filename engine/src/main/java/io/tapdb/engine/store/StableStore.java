@@ -111,6 +111,11 @@ public interface StableStore extends AutoCloseable {
     // a store in memory has no files
   }
 
+  /** Whether work of its own has failed, after which it refuses changes until it is reopened. */
+  default boolean needsReopening() {
+    return false;
+  }
+
   /** The files that it needs now. */
   default List<StoreFile> files() throws IOException {
     return List.of();

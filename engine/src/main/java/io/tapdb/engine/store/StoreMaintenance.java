@@ -83,6 +83,11 @@ public final class StoreMaintenance {
     keepsStore = true;
   }
 
+  /** Ends {@link #stopFlushes}. */
+  public void resumeFlushes() {
+    keepsStore = false;
+  }
+
   /** Has a stable store without any flush marked as the state at an entry before any data. */
   public void flushEmptyAt(OpTime entry) {
     emptyAt = entry;

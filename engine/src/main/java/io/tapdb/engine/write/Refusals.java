@@ -16,8 +16,10 @@ final class Refusals {
   static TapdbException damaged(ErrorCode code) {
     return new TapdbException(
         code,
-        "this node writes no more, because its files are damaged; serverStatus().damage names them."
-            + " Unless another member has the data, restore a backup or export what can be read");
+        "this node takes no writes, because it has failed to read a file; serverStatus().damage"
+            + " names it. After a read error that passes, the node goes on by itself. If the file"
+            + " stays damaged and no other member has the data, restore a backup or export what"
+            + " can be read");
   }
 
   static TapdbException tooLarge(long bytes) {

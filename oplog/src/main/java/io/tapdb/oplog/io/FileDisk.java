@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.oplog.io;
 
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.LogFile;
 import io.tapdb.oplog.TwinFile;
+import io.tapdb.oplog.UnreadableFileException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,7 +100,7 @@ public final class FileDisk implements LogDisk {
             StandardOpenOption.WRITE);
     try {
       byte[] zeros = new byte[(int) Math.min(size, CHUNK)];
-      FileOfDisk file = new FileOfDisk(directory, channel, size, syncs);
+      FileOfDisk file = new FileOfDisk(directory.resolve(name), channel, size, syncs);
       for (long at = sparse ? size - 1 : 0; at < size; at += zeros.length) {
         file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
       }
@@ -127,7 +129,7 @@ public final class FileDisk implements LogDisk {
     FileChannel channel =
         FileChannel.open(
             directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
-    return new FileOfDisk(directory, channel, channel.size(), syncs);
+    return new FileOfDisk(directory.resolve(name), channel, channel.size(), syncs);
   }
 
   @Override
@@ -178,8 +180,7 @@ public final class FileDisk implements LogDisk {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE)) {
-        new FileOfDisk(directory, channel, content.length, syncs)
-            .write(0, content, 0, content.length);
+        new FileOfDisk(fresh, channel, content.length, syncs).write(0, content, 0, content.length);
         force(channel);
       }
       Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -211,13 +212,15 @@ public final class FileDisk implements LogDisk {
   /** One open file. */
   static final class FileOfDisk implements LogFile {
     private final Path directory;
+    private final String name;
     private final FileChannel channel;
     private final long size;
     private final boolean syncs;
 
-    FileOfDisk(Path directory, FileChannel channel, long size, boolean syncs) {
+    FileOfDisk(Path file, FileChannel channel, long size, boolean syncs) {
       this.syncs = syncs;
-      this.directory = directory;
+      this.directory = file.toAbsolutePath().getParent();
+      this.name = file.getFileName().toString();
       this.channel = channel;
       this.size = size;
     }
@@ -233,10 +236,18 @@ public final class FileDisk implements LogDisk {
       while (buffer.hasRemaining()) {
         int end = buffer.limit();
         buffer.limit(Math.min(end, buffer.position() + CHUNK));
-        if (channel.read(buffer, position + buffer.position() - offset) < 0) {
-          throw new EOFException("the file ends before byte " + (position + length));
+        if (read(buffer, position + buffer.position() - offset) < 0) {
+          throw new EOFException("the file " + name + " ends before byte " + (position + length));
         }
         buffer.limit(end);
+      }
+    }
+
+    private int read(ByteBuffer into, long position) throws IOException {
+      try {
+        return channel.read(into, position);
+      } catch (IOException failure) {
+        throw DiskErrors.isOfMedium(failure) ? new UnreadableFileException(name, failure) : failure;
       }
     }
 

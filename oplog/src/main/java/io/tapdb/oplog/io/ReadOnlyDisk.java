@@ -33,7 +33,7 @@ public final class ReadOnlyDisk implements LogDisk, Closeable {
   public LogFile open(String name) throws IOException {
     FileChannel channel = FileChannel.open(directory.resolve(name), StandardOpenOption.READ);
     opened.add(channel);
-    return new FileDisk.FileOfDisk(directory, channel, channel.size(), false);
+    return new FileDisk.FileOfDisk(directory.resolve(name), channel, channel.size(), false);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
-import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.oplog.OplogHold;
 import io.tapdb.replica.concern.LeadershipProof;
 import io.tapdb.replica.data.Damage;
@@ -338,11 +337,7 @@ public final class BackupSource {
 
   /** The error for a file that cannot be read or made. */
   public TapdbException unreadable(IOException failed) {
-    if (failed instanceof OplogDamagedException damaged) {
-      return damage.found(damaged);
-    }
-    return new TapdbException(
-        ErrorCode.OPERATION_FAILED, "the data cannot be read for a backup: " + failed.getMessage());
+    return damage.errorFor(failed, "the data cannot be read for a backup");
   }
 
   private void report(int number, String message, long id) {

@@ -55,9 +55,7 @@ record OwnData(NodeContext node) {
       // a pass that ended the node would go on with the next primary, which may have the same
       // damage
       if (unreadable instanceof DamagedDataException damaged && !damaged.file().isEmpty()) {
-        node.data()
-            .damage()
-            .found(Damage.Kind.STORE, damaged.file(), Damage.Notice.READ, damaged.getMessage());
+        node.data().damage().met(damaged, Damage.Notice.READ);
       }
       return Reading.refused("it cannot read its data: " + unreadable.getMessage());
     }

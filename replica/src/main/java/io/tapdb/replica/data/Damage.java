@@ -3,11 +3,12 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OpTime;
 import java.util.Locale;
 
 /**
- * A damaged file of this node.
+ * A file of this node that is damaged, or suspected of it.
  *
  * @param file its name without a directory; empty if that is unknown
  * @param reason what is wrong with it
@@ -16,6 +17,9 @@ import java.util.Locale;
  */
 public record Damage(
     Kind kind, String file, Notice noticedBy, String reason, long atMillis, Entries entries) {
+  /** How the name of a file with spilled layers begins. */
+  public static final String SCRATCH = "scratch/";
+
   /** Damage that is not known to be confined to some entries. */
   public Damage(Kind kind, String file, Notice noticedBy, String reason, long atMillis) {
     this(kind, file, noticedBy, reason, atMillis, Entries.ALL);
@@ -58,6 +62,11 @@ public record Damage(
     SCRUB,
     VALIDATE,
     COPY
+  }
+
+  /** Whether the disk has refused the read, rather than delivered wrong bytes. */
+  public boolean isRefusal() {
+    return DiskErrors.isOfMedium(reason);
   }
 
   /** Its fields in the log and in replies. */

@@ -72,6 +72,7 @@ final class DataOpening {
   private final Hooks hooks;
   private final StartupFacts past;
   private final MemberFiles files;
+  private final OpeningRetries retries;
   private final Map<Damage.Kind, IOException> failures = new EnumMap<>(Damage.Kind.class);
   private final Set<Damage.Kind> lost = EnumSet.noneOf(Damage.Kind.class);
   private final Deque<Runnable> closing = new ArrayDeque<>();
@@ -92,6 +93,7 @@ final class DataOpening {
     this.hooks = hooks;
     this.past = StartupFacts.read(files, settings.isMember());
     this.files = files;
+    this.retries = new OpeningRetries(ports);
   }
 
   /**
@@ -128,14 +130,7 @@ final class DataOpening {
     for (String file : oplog.passedDamage()) {
       lasting
           .damage()
-          .found(
-              new Damage(
-                  Damage.Kind.OPLOG,
-                  file,
-                  Damage.Notice.START,
-                  "old entries cannot be read",
-                  ports.clock().millis(),
-                  new Damage.Entries(OpTime.NULL, flushed)));
+          .suspect(Damage.Kind.OPLOG, file, Damage.Notice.START, "old entries cannot be read");
     }
     if (!oplog.passedDamage().isEmpty()) {
       lasting.damage().forgetDropped(ports.oplogDisk());
@@ -170,6 +165,9 @@ final class DataOpening {
     }
     if (kind == null || lost.contains(kind)) {
       throw failure;
+    }
+    if (!failures.containsKey(kind) && retries.repeats(kind, cause)) {
+      return;
     }
     boolean isFirst = failures.putIfAbsent(kind, failure) == null;
     if (isFirst) {

@@ -55,6 +55,7 @@ public final class NodeData {
   private final SearchIndexes.Setup search;
   private final DamageRecord damage;
   private final Condition condition = new Condition();
+  private final Standstill standstill;
   private volatile OpenData now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
@@ -84,6 +85,7 @@ public final class NodeData {
     this.settings = settings;
     this.files = files;
     this.damage = new DamageRecord(ports.log(), ports.clock());
+    this.standstill = new Standstill(this, ports.log());
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     this.scrubs = new ScrubRecord(ports);
     this.lineage = new Lineage(ports);
@@ -150,15 +152,9 @@ public final class NodeData {
     resumeCopy(oplog);
     waiters.restart(oplog.durable());
     NodeMaintenance maintenance =
-        new NodeMaintenance(
-            engine,
-            oplog,
-            journal,
-            ports,
-            settings.volatileStore(),
-            new NodeMaintenance.OnDamage(
-                damage, failure -> freezeOrStop(failure, Damage.Notice.COMPACTION)));
+        new NodeMaintenance(engine, oplog, journal, ports, settings.volatileStore(), this);
     maintenance.oplogLimits(opening.limits());
+    standstill.opened();
     now = OpenData.start(opening, journal, maintenance, ports, this::durable);
     if (condition.isStuck()) {
       now.freeze(settings.isMember());
@@ -185,8 +181,8 @@ public final class NodeData {
   }
 
   /**
-   * Freezes the data if damage has caused a failure after which they cannot change safely, and
-   * stops the node at any other.
+   * Freezes the data if a failed read has caused a failure after which they cannot change safely,
+   * and stops the node at any other.
    */
   public void freezeOrStop(Throwable failure, Damage.Notice noticedBy) {
     DamageCause cause = DamageCause.in(failure);
@@ -201,6 +197,7 @@ public final class NodeData {
       now.freeze(settings.isMember());
     }
     damage.met(failure, noticedBy);
+    standstill.causedBy(cause.kind(), cause.file());
   }
 
   private void durable(OpTime durable) {
@@ -280,6 +277,11 @@ public final class NodeData {
   /** What damage has made of the data. */
   public Condition condition() {
     return condition;
+  }
+
+  /** What failed reads have stopped until the data are reopened. */
+  public Standstill standstill() {
+    return standstill;
   }
 
   /** Begins or continues a copy that is to replace the stable store. */
@@ -450,6 +452,7 @@ public final class NodeData {
             }
           }
           what.make(ports, settings, damage, log, change);
+          damage.forgetSuspects();
         };
     reopen(interrupt, all, done);
   }

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  *
  * <p>If the disk is full, each step is retried every time, so that the node recovers as soon as
  * there is space; until then writes that need space are refused. After other disk errors the work
- * is retried for some time, then the node stops. Damage ends the flushes: the files stay as they
- * are, and later writes only in the oplog.
+ * is retried for some time, then the node stops. A failed read pauses the flushes ({@link
+ * FlushPause}).
  */
 public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Listener {
   private static final int LOG_DISK_FULL = 7310010;
@@ -51,11 +51,11 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final boolean volatileStore;
   private final OplogSizeWarning watermark;
   private final DiskStall stall;
-  private final OnDamage onDamage;
+  private final DamageRecord damage;
+  private final FlushPause pause;
   private final LogDisk disk;
   private final DamagedEntries damagedEntries;
   private volatile boolean frozen;
-  private volatile boolean keepsFiles;
   private final AtomicReference<ImageLimits> imageLimits = new AtomicReference<>();
   private long imageBytes;
   private long imagesDroppedAt;
@@ -71,13 +71,6 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private record ImageLimits(long from, long bytes) {}
 
   /**
-   * Who is told about damage.
-   *
-   * @param freeze called when there is more although flushes have ended
-   */
-  record OnDamage(DamageRecord known, Consumer<Throwable> freeze) {}
-
-  /**
    * Creates the maintenance of a node.
    *
    * @param volatileStore whether a restart needs the whole oplog
@@ -88,8 +81,9 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       OplogJournal journal,
       NodePorts ports,
       boolean volatileStore,
-      OnDamage onDamage) {
-    this.onDamage = onDamage;
+      NodeData data) {
+    this.damage = data.damage();
+    this.pause = new FlushPause(engine, data, ports.clock());
     this.disk = ports.oplogDisk();
     this.engine = engine;
     this.oplog = oplog;
@@ -99,7 +93,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     this.onFault = ports.onFault();
     this.volatileStore = volatileStore;
     this.watermark = new OplogSizeWarning(log);
-    this.damagedEntries = new DamagedEntries(engine, oplog, onDamage.known());
+    this.damagedEntries = new DamagedEntries(engine, oplog, damage);
     this.stall = new DiskStall(engine, oplog, clock);
   }
 
@@ -125,7 +119,15 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   /** The current disk error, or null. */
   public String problem() {
-    return frozen || keepsFiles ? "the data on disk are damaged" : problem;
+    String unread = readProblem();
+    return unread != null ? unread : problem;
+  }
+
+  /** The damage or read error because of which nothing is flushed, or null. */
+  public String readProblem() {
+    return frozen
+        ? "the data are frozen, because a file is damaged or could not be read"
+        : pause.problem();
   }
 
   /** Whether the disk has refused a write for lack of room, and has had none since. */
@@ -155,8 +157,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
 
   /** Leaves the stable store and the old entries of the oplog alone from now on. */
   void keepFiles() {
-    keepsFiles = true;
-    engine.maintenance().stopFlushes();
+    pause.beginForGood();
   }
 
   @Override
@@ -166,19 +167,20 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       prepareSpare();
       return false;
     }
+    pause.endIfDue();
     try {
-      return work(nowMillis);
+      boolean worked = work(nowMillis);
+      pause.succeeded();
+      return worked;
     } catch (IOException | DamagedDataException failed) {
-      if (DamageCause.in(failed) == null) {
+      DamageCause read = DamageCause.in(failed);
+      if (read == null) {
         throw failed;
       }
-      if (keepsFiles) {
-        onDamage.freeze().accept(failed);
-        return false;
-      }
-      // a flush has met it, or has been refused because a compaction has
-      keepFiles();
-      return onDamage.known().met(failed, Damage.Notice.COMPACTION);
+      boolean wasFlushing = !pause.isOn();
+      pause.failed(failed, read);
+      // layers that cannot be flushed may have to be spilled
+      return wasFlushing;
     }
   }
 
@@ -204,8 +206,8 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
         minRetentionHours == 0
             ? Long.MAX_VALUE
             : (nowMillis - (long) (minRetentionHours * MILLIS_PER_HOUR)) / 1000;
-    boolean dropped = !keepsFiles && retire(keepFrom);
-    if (!keepsFiles && (dropImages(dropped, nowMillis) || worked)) {
+    boolean dropped = !pause.isOn() && retire(keepFrom);
+    if (!pause.isOn() && (dropImages(dropped, nowMillis) || worked)) {
       imageBytes = engine.images().bytes();
     }
     watermark.look(oplog, engine.flushed());
@@ -246,7 +248,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     int dropped = oplog.space().retire(engine.flushed(), keepFrom);
     segmentsDropped.addAndGet(dropped);
     if (dropped > 0) {
-      onDamage.known().forgetDropped(disk);
+      damage.forgetDropped(disk);
       log.debug(
           NodeLog.Component.STORAGE,
           LOG_DROPPED,

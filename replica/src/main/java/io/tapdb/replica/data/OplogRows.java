@@ -11,6 +11,7 @@ import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogCursor;
+import io.tapdb.oplog.UnreadableFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -53,6 +54,8 @@ public abstract class OplogRows implements Rows {
       return read();
     } catch (EntriesDroppedException dropped) {
       throw lost();
+    } catch (UnreadableFileException refused) {
+      throw new UncheckedIOException(refused);
     } catch (IOException failed) {
       // files of dropped segments are closed even if readers are open
       if (Long.compareUnsigned(oplog.first().timestamp(), position()) > 0) {

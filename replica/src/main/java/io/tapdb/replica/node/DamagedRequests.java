@@ -6,25 +6,39 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.DamageRecord;
 import io.tapdb.replica.fitness.Verdict;
 import io.tapdb.replica.port.DamageErrors;
 import io.tapdb.replica.port.SetView;
+import java.util.function.Consumer;
 
-/** Fails the requests that meet damage, so that drivers retry them elsewhere if they can. */
+/**
+ * Fails the requests that cannot read a file, so that drivers retry them, elsewhere if they can.
+ */
 record DamagedRequests(NodeContext node) implements DamageErrors {
   private static final long POLL_MILLIS = 10;
 
-  /** Longer than asking the other members and handing over take. */
+  /** Longer than reading the file again, asking the other members and handing over take. */
   private static final int MAX_POLLS = 500;
 
   @Override
   public TapdbException errorFor(Throwable failure) {
-    if (!node.data().damage().met(failure, Damage.Notice.READ)) {
-      return null;
-    }
+    return isOfRead(failure) ? errorFor(node.data().damage().verdictOn(failure)) : null;
+  }
+
+  private boolean isOfRead(Throwable failure) {
     if (failure instanceof OplogDamagedException
         || failure.getCause() instanceof OplogDamagedException) {
       node.data().condition().readerFailed(node.clock().nanos());
+    }
+    return node.data().damage().met(failure, Damage.Notice.READ);
+  }
+
+  private TapdbException errorFor(DamageRecord.Verdict verdict) {
+    if (verdict != DamageRecord.Verdict.DAMAGED) {
+      return new TapdbException(
+          ErrorCode.NOT_PRIMARY_OR_SECONDARY,
+          "this node has failed to read a file, which is not known to be damaged; try again");
     }
     // even if all members are damaged, another one may have these data
     return new TapdbException(
@@ -32,6 +46,15 @@ record DamagedRequests(NodeContext node) implements DamageErrors {
             ? ErrorCode.NOT_PRIMARY_OR_SECONDARY
             : ErrorCode.DATA_CORRUPTION_DETECTED,
         "the request has met damaged data on this node: " + node.healing().explanation());
+  }
+
+  @Override
+  public boolean answer(Throwable failure, Consumer<TapdbException> client) {
+    boolean isOfRead = isOfRead(failure);
+    if (isOfRead) {
+      await(MAX_POLLS, failure, client);
+    }
+    return isOfRead;
   }
 
   /** Whether this member is about to stop serving, or to hand over. */
@@ -54,17 +77,17 @@ record DamagedRequests(NodeContext node) implements DamageErrors {
         .anyMatch(each -> each.isUp() && each.state() == MemberState.SECONDARY);
   }
 
-  /** Drivers retry only once, and would find this member still in service. */
-  @Override
-  public void whenRetryGoesElsewhere(Runnable task) {
-    await(MAX_POLLS, task);
-  }
-
-  private void await(int polls, Runnable task) {
-    if (polls == 0 || !mayLeave()) {
-      task.run();
+  /** Drivers retry only once, and would find a damaged member still in service. */
+  private void await(int polls, Throwable failure, Consumer<TapdbException> client) {
+    DamageRecord.Verdict verdict = node.data().damage().verdictOn(failure);
+    boolean waits =
+        verdict == DamageRecord.Verdict.DAMAGED
+            ? mayLeave()
+            : verdict == DamageRecord.Verdict.IMMINENT;
+    if (waits && polls > 0) {
+      node.workers().reserve().schedule(POLL_MILLIS, () -> await(polls - 1, failure, client));
     } else {
-      node.workers().reserve().schedule(POLL_MILLIS, () -> await(polls - 1, task));
+      client.accept(errorFor(verdict));
     }
   }
 }

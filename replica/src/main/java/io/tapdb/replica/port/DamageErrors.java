@@ -2,14 +2,23 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.document.TapdbException;
+import java.util.function.Consumer;
 
-/** What becomes of work that has met damaged files. */
+/** What becomes of work that has failed to read a file. */
 public interface DamageErrors {
-  /** Records the damage and returns the error; null if the failure has another cause. */
+  /** Records that file and returns the error; null if the failure has another cause. */
   TapdbException errorFor(Throwable failure);
 
-  /** Runs a task once clients no longer choose this member, or soon if they will go on. */
-  default void whenRetryGoesElsewhere(Runnable task) {
-    task.run();
+  /**
+   * The same for a request, whose answer may wait a few seconds for what happens next.
+   *
+   * @return false if the failure has another cause
+   */
+  default boolean answer(Throwable failure, Consumer<TapdbException> client) {
+    TapdbException error = errorFor(failure);
+    if (error != null) {
+      client.accept(error);
+    }
+    return error != null;
   }
 }

@@ -40,11 +40,8 @@ public record InternalErrors(
 
   /** The same for a request, whose answer may have to wait. */
   public void answer(String command, Throwable failure, Consumer<TapdbException> client) {
-    TapdbException error = damage.errorFor(failure);
-    if (error == null) {
+    if (!damage.answer(failure, client)) {
       client.accept(errorFor(command, failure));
-    } else {
-      damage.whenRetryGoesElsewhere(() -> client.accept(error));
     }
   }
 

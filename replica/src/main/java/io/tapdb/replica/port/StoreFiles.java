@@ -24,6 +24,15 @@ public interface StoreFiles {
     return stableStore();
   }
 
+  /**
+   * Waits a moment for a disk that has refused a read while the data are opened.
+   *
+   * @return false if waiting cannot help
+   */
+  default boolean awaitDisk() throws IOException {
+    return false;
+  }
+
   /** Data that are not replicated through the oplog. */
   StableStore localStore() throws IOException;
 

@@ -30,6 +30,19 @@ interface FileCheck {
   /** Reads on; throws if that fails for a reason that says nothing about the file. */
   Step step() throws IOException;
 
+  /** Reads the rest of the file without a pause, and closes it. */
+  default Optional<Flaw> finish() throws IOException {
+    try {
+      Step step = step();
+      while (!step.isLast()) {
+        step = step();
+      }
+      return step.flaw();
+    } finally {
+      close();
+    }
+  }
+
   /** Releases what it holds between steps. */
   default void close() throws IOException {
     // most have only one step

@@ -67,6 +67,16 @@ record NodeFiles(NodeData data, WatchedDisk disk, DirectoryMark mark) {
     }
   }
 
+  /** Whether the node needs that file now; false while the data are closed. */
+  boolean needs(Damage.Kind kind, String name) throws IOException {
+    return list(kind).filter(now -> now.checks().containsKey(name)).isPresent();
+  }
+
+  /** Whether the files of that kind could not be opened, so that those listed only stand in. */
+  boolean areLost(Damage.Kind kind) {
+    return data.condition().lost().contains(kind);
+  }
+
   /** Runs a task unless the data have been closed since that listing, and says whether it has. */
   boolean ifCurrent(Listing listing, Runnable task) {
     boolean[] current = new boolean[1];

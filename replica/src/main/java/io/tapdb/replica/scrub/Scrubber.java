@@ -26,12 +26,14 @@ public final class Scrubber {
   private static final long LOOK_MILLIS = 60_000;
 
   private static final long REOPEN_MILLIS = 1000;
+  private static final long VERDICT_MILLIS = 100;
   private static final long SAVE_MILLIS = 30_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final NodePorts ports;
   private final Parameters parameters;
   private final NodeFiles files;
+  private final Rereader rereader;
   private final ScrubRecord record;
   private final long startNanos;
 
@@ -60,14 +62,16 @@ public final class Scrubber {
     this.ports = ports;
     this.parameters = parameters;
     this.files = new NodeFiles(data, WatchedDisk.of(ports.oplogDisk()), ports.stores().mark());
+    this.rereader = new Rereader(ports, files);
     this.record = data.scrubs();
     this.startNanos = ports.clock().nanos();
   }
 
   public synchronized void start() {
+    rereader.start();
     Set<ScrubPass.FileName> damaged = record.passes().suspects();
     if (!damaged.isEmpty()) {
-      suspects = new FileWalk(files, ports.clock(), null, damaged::contains);
+      suspects = new FileWalk(files, null, damaged::contains);
     }
     parameters.scrubIntervalSecs.onSet(changed -> wake());
     parameters.scrubMegabytesPerSec.onSet(changed -> wake());
@@ -84,6 +88,7 @@ public final class Scrubber {
   /** Begins no more steps. */
   public synchronized void stop() {
     stopped = true;
+    rereader.stop();
     if (!stepping) {
       release();
     }
@@ -183,7 +188,7 @@ public final class Scrubber {
     ScrubPass pass = record.passes().current();
     if (walk == null || walk.isDone() || requestsAtWalk != requests) {
       release();
-      walk = new FileWalk(files, ports.clock(), pass.reached(), any -> true);
+      walk = new FileWalk(files, pass.reached(), any -> true);
       searchWalk = new SearchWalk(files.data());
       requestsAtWalk = requests;
     }
@@ -230,6 +235,9 @@ public final class Scrubber {
       Optional<FileWalk.Progress> progress, long beganNanos, boolean requested) {
     if (progress.isEmpty()) {
       return REOPEN_MILLIS;
+    }
+    if (progress.get().waits()) {
+      return VERDICT_MILLIS;
     }
     long bytes = progress.get().bytes();
     record.count(bytes);

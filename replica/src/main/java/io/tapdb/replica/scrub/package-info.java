@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The search for damage in the files of a running node: slow passes over its small files, its oplog
- * and its stores. It only finds and records; it mends nothing.
+ * and its stores, and a second reading of each file that has failed a read.
  *
  * <p>Start at {@link io.tapdb.replica.scrub.Scrubber}.
  */

@@ -11,6 +11,7 @@ import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogDamagedException;
 import io.tapdb.oplog.OplogHold;
+import io.tapdb.oplog.UnreadableFileException;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.NodeClock;
@@ -89,7 +90,7 @@ public final class Checkpoints {
   private boolean canContinue(Checkpoint left) throws IOException {
     try {
       return data.oplog().has(left.at());
-    } catch (OplogDamagedException damaged) {
+    } catch (OplogDamagedException | UnreadableFileException damaged) {
       data.damage().met(damaged, Damage.Notice.START);
       return false;
     }
@@ -116,8 +117,8 @@ public final class Checkpoints {
         throw new TapdbException(ErrorCode.DATA_CORRUPTION_DETECTED, "its files cannot be opened");
       }
       return CheckpointRequests.withLevel(find(formats, again), data.levels().data());
-    } catch (OplogDamagedException damaged) {
-      throw damage.found(damaged);
+    } catch (IOException failed) {
+      throw damage.errorFor(failed, "the checkpoint cannot be read");
     }
   }
 

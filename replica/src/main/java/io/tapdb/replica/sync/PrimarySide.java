@@ -20,6 +20,7 @@ final class PrimarySide {
   private final PlaneContext context;
   private boolean active;
   private boolean writable;
+  private boolean paused;
   private long term;
   private OpTime lastSeen = OpTime.NULL;
   private long lookedAtNanos;
@@ -32,6 +33,7 @@ final class PrimarySide {
   void begin(long newTerm) {
     active = true;
     writable = false;
+    paused = false;
     term = newTerm;
     context.oplog().leading(true);
     writeFirst(newTerm);
@@ -82,6 +84,22 @@ final class PrimarySide {
     context.workers().execute(() -> context.data().use(this::resumeBuilds));
   }
 
+  /**
+   * Goes on in its term after the data were reopened with the same oplog.
+   *
+   * @return false if this member does not lead
+   */
+  boolean resume() {
+    if (writable) {
+      context.data().use(() -> context.data().engine().role().lead(term));
+      pauseWrites(paused);
+      context.workers().execute(() -> context.data().use(this::resumeBuilds));
+    } else {
+      writeFirst(term);
+    }
+    return active;
+  }
+
   private void resumeBuilds() {
     context
         .data()
@@ -91,6 +109,7 @@ final class PrimarySide {
 
   /** Blocks writes, or resumes them. */
   void pauseWrites(boolean held) {
+    paused = held;
     if (active) {
       context
           .data()

@@ -45,6 +45,7 @@ public final class Replication implements DataPlane {
   private final SecondarySide following;
   private final OplogServer source;
   private final PrimarySide leading;
+  private final Resumption resumption;
   private final ProgressEvents moved;
   private final AtomicBoolean stirred = new AtomicBoolean();
   private final AtomicBoolean seen = new AtomicBoolean();
@@ -58,6 +59,7 @@ public final class Replication implements DataPlane {
     this.source = new OplogServer(context, this::facts);
     following.source(source);
     this.leading = new PrimarySide(context);
+    this.resumption = new Resumption(context, orders, source, following, leading);
     this.moved = new ProgressEvents(setup.progress(), setup.events());
   }
 
@@ -153,6 +155,9 @@ public final class Replication implements DataPlane {
     source.tick(sign, OplogServer.SILENT_SIGNS * context.silenceMillis() * NANOS_PER_MILLI);
     following.fetching().tick(sign);
     leading.tick();
+    if (course != Course.CATCH_UP && course != Course.DRAIN) {
+      resumption.look(course == Course.FOLLOW);
+    }
     following.healing().look();
     following.work();
   }

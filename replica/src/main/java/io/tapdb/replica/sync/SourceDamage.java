@@ -3,11 +3,14 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.engine.Engine;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.DamagedFileException;
+import io.tapdb.engine.store.StableStore;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OplogDamagedException;
+import io.tapdb.oplog.SegmentCheck;
 import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.DamageRecord;
 import io.tapdb.replica.data.NodeData;
 import java.io.IOException;
 import java.util.List;
@@ -26,13 +29,13 @@ public record SourceDamage(NodeData data) {
   /**
    * Verifies a file of the stable store.
    *
-   * @throws TapdbException if it is damaged
+   * @throws TapdbException if it is damaged, or cannot be read at the moment
    */
   public void verify(String file) throws IOException {
     try {
       data.engine().stableStore().verifyFile(file);
     } catch (DamagedFileException damaged) {
-      throw found(Damage.Kind.STORE, damaged);
+      throw judge(Damage.Kind.STORE, damaged.file(), damaged.reason());
     }
   }
 
@@ -48,29 +51,81 @@ public record SourceDamage(NodeData data) {
   /**
    * Makes a checkpoint of the stable store or the local one.
    *
-   * @throws TapdbException if that meets damage
+   * @throws TapdbException if that fails to read a file
    */
   public Checkpoint checkpoint(Damage.Kind kind, long id, List<String> formats) throws IOException {
-    Engine engine = data.engine();
     try {
-      return (kind == Damage.Kind.STORE ? engine.stableStore() : engine.localStore())
-          .checkpoint(id, formats);
+      return store(kind).checkpoint(id, formats);
     } catch (DamagedFileException damaged) {
-      throw found(kind, damaged);
+      throw judge(kind, damaged.file(), damaged.reason());
     }
   }
 
-  /** Records entries that could not be read twice, and returns the error for the recipient. */
-  public TapdbException found(OplogDamagedException damaged) {
-    data.damage()
-        .found(Damage.Kind.OPLOG, damaged.file(), Damage.Notice.COPY, damaged.getMessage());
-    return refusal(damaged.file(), "oplog", "an entry cannot be read");
+  /**
+   * The error for the recipient after a failure.
+   *
+   * @param what begins its message, unless a read has failed
+   */
+  public TapdbException errorFor(IOException failed, String what) {
+    if (failed instanceof OplogDamagedException entries) {
+      return judge(Damage.Kind.OPLOG, entries.file(), entries.getMessage());
+    }
+    return data.damage().met(failed, Damage.Notice.COPY)
+        ? later(failed.getMessage())
+        : new TapdbException(ErrorCode.OPERATION_FAILED, what + ": " + failed.getMessage());
   }
 
-  private TapdbException found(Damage.Kind kind, DamagedFileException damaged) {
-    data.damage().found(kind, damaged.file(), Damage.Notice.COPY, damaged.reason());
-    String store = kind == Damage.Kind.STORE ? "stable store" : "local store";
-    return refusal(damaged.file(), store, damaged.reason());
+  /** The recipient gives up on a damaged source, so the file is read again before the answer. */
+  private TapdbException judge(Damage.Kind kind, String file, String reason) {
+    DamageRecord record = data.damage();
+    if (!record.isDamaged(kind, file)) {
+      if (DiskErrors.isOfMedium(reason) || !isWrongAgain(kind, file)) {
+        record.suspect(kind, file, Damage.Notice.COPY, reason);
+        return later(reason);
+      }
+      record.found(kind, file, Damage.Notice.COPY, reason);
+    }
+    return switch (kind) {
+      case STORE -> refusal(file, "stable store", reason);
+      case LOCAL_STORE -> refusal(file, "local store", reason);
+      case OPLOG, MEMBER_FILE -> refusal(file, "oplog", "an entry cannot be read");
+    };
+  }
+
+  private boolean isWrongAgain(Damage.Kind kind, String file) {
+    try {
+      if (kind == Damage.Kind.OPLOG) {
+        return hasWrongEntries(file);
+      }
+      store(kind).verifyFile(file);
+      return false;
+    } catch (DamagedFileException again) {
+      return !DiskErrors.isOfMedium(again.reason());
+    } catch (IOException saysNothing) {
+      return false;
+    }
+  }
+
+  private boolean hasWrongEntries(String file) throws IOException {
+    for (SegmentCheck each : data.oplog().checks()) {
+      try (each) {
+        if (each.name().equals(file)) {
+          var unused = each.advance(Long.MAX_VALUE);
+          return each.damage().filter(at -> !DiskErrors.isOfMedium(at.what())).isPresent();
+        }
+      }
+    }
+    return false;
+  }
+
+  private StableStore store(Damage.Kind kind) {
+    return kind == Damage.Kind.STORE ? data.engine().stableStore() : data.engine().localStore();
+  }
+
+  /** Has the code of a busy source, which costs an initial sync no attempt. */
+  private static TapdbException later(String reason) {
+    return new TapdbException(
+        ErrorCode.RESOURCE_EXHAUSTED, "it has met a read error that may pass (" + reason + ")");
   }
 
   private static TapdbException refusal(String file, String of, String reason) {

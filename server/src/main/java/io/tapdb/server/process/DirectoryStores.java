@@ -23,6 +23,7 @@ import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.user.OperatorRequests;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 /** The stores of a node in its data directory, or in memory for the memory engine. */
 public final class DirectoryStores implements StoreFiles {
   private static final int LOCAL_CACHE_BYTES = 8 << 20;
+  private static final long DISK_PAUSE_MILLIS = 1000;
 
   private final DataDirectory directory;
   private final ServerOptions options;
@@ -75,6 +77,17 @@ public final class DirectoryStores implements StoreFiles {
   public StableStore damagedStore() throws IOException {
     return store(
         "base", path -> RocksStableStore.openDamaged(path, blockCacheBytes(), openFiles()));
+  }
+
+  @Override
+  public boolean awaitDisk() throws IOException {
+    try {
+      Thread.sleep(DISK_PAUSE_MILLIS);
+      return true;
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the node was stopped while it waited for its disk");
+    }
   }
 
   private long blockCacheBytes() {

@@ -12,6 +12,7 @@ import io.tapdb.server.RunningServer;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -59,12 +60,14 @@ class LastCopyTest {
     return directory.resolve("data/oplog/0000000000000001.log");
   }
 
-  private static void flip(Path path, long at) throws IOException {
+  private static void flip(Path path, long at) {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       file.seek(at);
       int present = file.read();
       file.seek(at);
       file.write(present ^ 1);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
     }
   }
 
@@ -107,6 +110,34 @@ class LastCopyTest {
             assertThat(client.ok("{find: 'd', filter: {_id: 'later'}}").toString())
                 .contains("later"));
     assertThat(table).exists();
+  }
+
+  /** RocksDB refuses every flush after such a compaction, until it is reopened. */
+  @Test
+  void aNodeFlushesAgainWhenTheFileThatStoppedACompactionIsIntact() throws IOException {
+    fill();
+    Path table = largestTable();
+    flip(table, 1000);
+    serve(
+        (client, data) -> {
+          Eventually.until(
+              "the damage has stopped the flushes",
+              () -> {
+                run(client, "{compact: 'c'}");
+                client.ok(INSERT);
+                client.run("admin", Json.parse("{fsync: 1}"));
+                return data.maintenance().problem() != null && !data.damage().all().isEmpty();
+              });
+          flip(table, 1000);
+          client.run("admin", Json.parse("{scrub: 1}"));
+          Eventually.until(
+              "a write is flushed",
+              () ->
+                  run(client, INSERT).has("n")
+                      && !client.run("admin", Json.parse("{fsync: 1}")).has("code"));
+          assertThat(data.damage().all()).isEmpty();
+          client.ok("{compact: 'c'}");
+        });
   }
 
   @Test

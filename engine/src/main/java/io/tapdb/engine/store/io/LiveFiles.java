@@ -33,7 +33,7 @@ record LiveFiles(RocksDB db, Path directory) {
     if (name.startsWith("MANIFEST-")) {
       StoreFileCheck.verifyBeginning(directory.resolve(name), name, live.manifestFileSize);
     } else {
-      StoreFileCheck.verify(directory.resolve(name));
+      StoreFileCheck.verifyUncached(directory.resolve(name));
     }
   }
 

@@ -61,6 +61,11 @@ final class RocksGauges {
     return key.putLong(0, fits).array();
   }
 
+  /** Whether a compaction or a flush of RocksDB's own has failed since the store was opened. */
+  boolean hasBackgroundErrors() {
+    return property("rocksdb.background-errors") > 0;
+  }
+
   long offHeapBytes() {
     return property("rocksdb.block-cache-usage")
         + property("rocksdb.size-all-mem-tables")

@@ -400,6 +400,11 @@ public final class RocksStableStore implements StableStore {
   }
 
   @Override
+  public boolean needsReopening() {
+    return gauges.hasBackgroundErrors();
+  }
+
+  @Override
   public List<Checkpoint> leftoverCheckpoints() throws IOException {
     return new LinkedCheckpoints(directory).leftovers();
   }

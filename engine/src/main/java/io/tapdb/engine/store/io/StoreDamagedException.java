@@ -13,7 +13,7 @@ import org.rocksdb.RocksDBException;
  */
 final class StoreDamagedException extends DamagedDataException {
   private static final long serialVersionUID = 1L;
-  private static final Pattern TABLE_FILE = Pattern.compile("\\d+\\.sst");
+  private static final Pattern TABLE_FILE = Pattern.compile("[a-z\\d-]*\\d\\.sst");
 
   StoreDamagedException(RocksDBException cause) {
     super("the store on disk cannot be read (" + cause.getMessage() + "); " + advice(cause), cause);
@@ -33,6 +33,7 @@ final class StoreDamagedException extends DamagedDataException {
   private static String advice(RocksDBException cause) {
     return DiskFullException.isReportedBy(cause.getMessage())
         ? "nothing is damaged; fix that and restart the node"
-        : "restore this member from another one or from a backup";
+        : "check the disk, whose errors may pass; only if they last, restore this member from"
+            + " another one or from a backup";
   }
 }

@@ -130,7 +130,7 @@ public final class FsyncCommand extends Command {
 
     private void look() {
       OpTime wanted = wanted();
-      if (wanted != null && isOnDisk(wanted)) {
+      if (wanted != null && isOnDisk(wanted) && data.maintenance().readProblem() == null) {
         reply();
         return;
       }

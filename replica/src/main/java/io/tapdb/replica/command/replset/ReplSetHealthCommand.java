@@ -22,6 +22,7 @@ import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.health.HealthReport;
 import io.tapdb.replica.health.IssuerFindings;
 import io.tapdb.replica.health.ProcessRemedies;
+import io.tapdb.replica.health.ReadErrorFinding;
 import io.tapdb.replica.health.SearchFindings;
 import io.tapdb.replica.health.Symptoms;
 import io.tapdb.replica.identity.Action;
@@ -163,6 +164,7 @@ public final class ReplSetHealthCommand extends SetCommand {
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
     String self = view.self().map(member -> member.host().toString()).orElse("");
     DamageFinding.of(self, node.data().damage().all(), node.healing()).ifPresent(findings::add);
+    ReadErrorFinding.of(self, node.data().damage().suspects()).ifPresent(findings::add);
     findings.addAll(polled);
     findings.addAll(compared.problems());
     if (view.state().isReadable()) {

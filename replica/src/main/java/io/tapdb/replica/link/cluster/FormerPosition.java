@@ -7,11 +7,13 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.UnreadableFileException;
 import io.tapdb.replica.link.feed.FeedMessage;
 import io.tapdb.replica.link.run.LinkNotes;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.sync.OpTimeField;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /**
  * The position that a replica has given up in order to compare. Before it changes anything it asks
@@ -48,6 +50,9 @@ final class FormerPosition {
     try {
       return oplog.has(former)
           || (inSet && Long.compareUnsigned(former.timestamp(), oplog.first().timestamp()) < 0);
+    } catch (UnreadableFileException mayPass) {
+      // a denial would stop the replica
+      throw new UncheckedIOException(mayPass);
     } catch (IOException unreadable) {
       return false;
     }

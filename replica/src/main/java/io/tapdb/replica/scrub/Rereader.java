@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.scrub;
+
+import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.DamageRecord;
+import io.tapdb.replica.port.NodePorts;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads files again that have failed a read, past all caches, and so decides whether they are
+ * damaged.
+ *
+ * <p>Wrong bytes in two readings are damage. A read that the disk refuses is repeated until the
+ * {@link ErrorStreak} is too long; the file then counts as damaged, but only until it can be read.
+ * Errors that keep coming back although the files are intact end the same way.
+ *
+ * <p>One round runs at a time, on a worker. Without such files it sets no timer. Thread-safe.
+ */
+final class Rereader {
+  private static final long FIRST_MILLIS = 200;
+  private static final long REPEAT_MILLIS = 1000;
+  private static final long DAMAGED_NANOS = 30_000_000_000L;
+
+  private final NodePorts ports;
+  private final NodeFiles files;
+  private final DamageRecord damage;
+  private boolean scheduled;
+  private volatile boolean stopped;
+
+  // the following fields belong to the one round that runs at a time
+  private final Map<Damage.Kind, ErrorStreak> streaks = new EnumMap<>(Damage.Kind.class);
+  private final Set<Damage> counted = new HashSet<>();
+  private final Set<Damage> wrongOnce = new HashSet<>();
+  private long damagedReadNanos;
+
+  /**
+   * The outcome of reading again.
+   *
+   * @param flaw empty if the file is intact or no longer needed
+   */
+  private record Reading(NodeFiles.Listing listing, Optional<Damage> flaw) {}
+
+  Rereader(NodePorts ports, NodeFiles files) {
+    this.ports = ports;
+    this.files = files;
+    this.damage = files.data().damage();
+    this.damagedReadNanos = ports.clock().nanos();
+  }
+
+  void start() {
+    // a frozen node refuses every write until the verdict
+    damage.onSuspect(any -> schedule(files.data().condition().isFrozen() ? 0 : FIRST_MILLIS));
+    damage.listen(any -> schedule(REPEAT_MILLIS));
+    schedule(0);
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private synchronized void schedule(long millis) {
+    if (!scheduled && !stopped && !(damage.suspects().isEmpty() && unreadable().isEmpty())) {
+      scheduled = true;
+      ports.workers().schedule(millis, this::round);
+    }
+  }
+
+  private List<Damage> unreadable() {
+    return damage.all().stream()
+        .filter(each -> each.isRefusal() && !files.areLost(each.kind()))
+        .toList();
+  }
+
+  private void round() {
+    List<Damage> suspects = damage.suspects();
+    counted.retainAll(suspects);
+    wrongOnce.retainAll(suspects);
+    suspects.forEach(this::judge);
+    if (ports.clock().nanos() - damagedReadNanos >= DAMAGED_NANOS) {
+      unreadable().forEach(this::clearIfIntact);
+      damagedReadNanos = ports.clock().nanos();
+    }
+    synchronized (this) {
+      scheduled = false;
+      schedule(suspects.containsAll(damage.suspects()) ? REPEAT_MILLIS : FIRST_MILLIS);
+    }
+  }
+
+  private void judge(Damage suspect) {
+    boolean keepsComing = counted.add(suspect) && outlastsPatience(suspect.kind());
+    read(suspect)
+        .ifPresent(
+            again ->
+                files.ifCurrent(again.listing(), () -> judge(suspect, again.flaw(), keepsComing)));
+  }
+
+  private void judge(Damage suspect, Optional<Damage> flaw, boolean keepsComing) {
+    if (flaw.isPresent() && mayPass(suspect, flaw.get())) {
+      return;
+    }
+    if (flaw.isPresent() || keepsComing) {
+      damagedReadNanos = unreadable().isEmpty() ? ports.clock().nanos() : damagedReadNanos;
+      damage.confirm(suspect, flaw.orElse(suspect));
+      return;
+    }
+    if (suspect.file().startsWith(Damage.SCRATCH)) {
+      // spilled layers cannot be verified, but reopening the data makes them anew
+      files.data().standstill().causedBy(suspect.kind(), suspect.file());
+    }
+    damage.clear(suspect);
+  }
+
+  private boolean mayPass(Damage suspect, Damage flaw) {
+    return flaw.isRefusal()
+        ? !outlastsPatience(suspect.kind())
+        : suspect.isRefusal() && wrongOnce.add(suspect);
+  }
+
+  private boolean outlastsPatience(Damage.Kind kind) {
+    return streaks
+        .computeIfAbsent(kind, any -> new ErrorStreak())
+        .outlastsPatience(ports.clock().nanos());
+  }
+
+  private void clearIfIntact(Damage marked) {
+    read(marked)
+        .filter(again -> again.flaw().isEmpty())
+        .ifPresent(again -> files.ifCurrent(again.listing(), () -> damage.clear(marked)));
+  }
+
+  /** Empty if it has shown nothing. */
+  private Optional<Reading> read(Damage failed) {
+    try {
+      Optional<NodeFiles.Listing> listing = files.list(failed.kind());
+      if (listing.isEmpty()) {
+        return Optional.empty();
+      }
+      NavigableMap<String, FileCheck> checks = listing.get().checks();
+      for (String name : toRead(failed, checks.descendingKeySet())) {
+        if (stopped) {
+          return Optional.empty();
+        }
+        Optional<FileCheck.Flaw> flaw = checks.get(name).finish();
+        if (flaw.isPresent() && files.needs(failed.kind(), name)) {
+          return Optional.of(new Reading(listing.get(), Optional.of(of(failed, name, flaw.get()))));
+        }
+      }
+      return Optional.of(new Reading(listing.get(), Optional.empty()));
+    } catch (IOException saysNothing) {
+      // such as too many open files; the next round tries again
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * All files stand for one without a name. One that is gone, like that of a failed flush, cannot
+   * show whether the disk still refuses reads, but the newest table can.
+   */
+  private static List<String> toRead(Damage failed, Set<String> newestFirst) {
+    if (failed.file().isEmpty()) {
+      return List.copyOf(newestFirst);
+    }
+    if (newestFirst.contains(failed.file())) {
+      return List.of(failed.file());
+    }
+    return newestFirst.stream()
+        .filter(name -> failed.isRefusal() && name.endsWith(".sst"))
+        .limit(1)
+        .toList();
+  }
+
+  private static Damage of(Damage failed, String file, FileCheck.Flaw flaw) {
+    return new Damage(
+        failed.kind(), file, failed.noticedBy(), flaw.reason(), failed.atMillis(), flaw.entries());
+  }
+}
