@@ -74,6 +74,11 @@ public final class Main implements Callable<Integer> {
   private boolean damage;
 
   @Option(
+      names = "--read-errors",
+      description = "lets reads of the disks of a set fail for a while, which must leave no trace")
+  private boolean readErrors;
+
+  @Option(
       names = "--forming",
       description =
           "simulates nodes that form and grow their set from a list, and lose their disks")
@@ -120,6 +125,11 @@ public final class Main implements Callable<Integer> {
             || forming)) {
       System.err.println(
           "tapdb sim: --damage needs --members N with N other than 1, and goes only with --auth");
+      return 2;
+    }
+    if (readErrors && (members == ALONE || damage || forming)) {
+      System.err.println(
+          "tapdb sim: --read-errors needs --members N, and does not go with --damage or --forming");
       return 2;
     }
     if (forming && (members == ALONE || hasFeature || table || steps > 0)) {
@@ -179,6 +189,9 @@ public final class Main implements Callable<Integer> {
     }
     if (damage) {
       settings = settings.with(SetSimulation.Feature.DAMAGE);
+    }
+    if (readErrors) {
+      settings = settings.with(SetSimulation.Feature.READ_ERRORS);
     }
     if (log) {
       settings = settings.withListener(Main::show);

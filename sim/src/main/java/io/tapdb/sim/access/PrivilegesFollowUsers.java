@@ -90,7 +90,8 @@ public final class PrivilegesFollowUsers implements Invariant {
     }
 
     private void seen(Doc reply) {
-      if (!reply.has("cursor")) {
+      // a member that cannot read its users keeps those that it knows
+      if (!reply.has("cursor") || member.readErrors().areOn()) {
         readable = null;
         later();
         return;

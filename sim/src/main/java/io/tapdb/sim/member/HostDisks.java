@@ -30,7 +30,8 @@ final class HostDisks {
 
   final MemoryDisk log = new MemoryDisk();
   final HeapStableStore base = new HeapStableStore();
-  final RottingStore rotting = new RottingStore(base);
+  final ReadErrors readErrors = new ReadErrors();
+  final RottingStore rotting = new RottingStore(base, readErrors);
   private final HeapStableStore localBase = new HeapStableStore();
   private final HeapRollbackFiles rollbackFiles = new HeapRollbackFiles();
   final HeapDirectories search = new HeapDirectories();
@@ -68,6 +69,13 @@ final class HostDisks {
     @Override
     public StableStore damagedStore() throws IOException {
       return rotting.openDamaged();
+    }
+
+    /** An event takes no time, so the wait is over at once. */
+    @Override
+    public boolean awaitDisk() {
+      readErrors.pass();
+      return true;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.engine.store.StoreFile;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.Arrays;
@@ -37,12 +38,15 @@ public final class RottingStore implements StableStore {
   }
 
   private final HeapStableStore sound;
+  private final ReadErrors errors;
   private Rot rot = Rot.NONE;
+  private boolean compactionFailed;
   private boolean spoilsCopy;
   private OpTime copiedAt = OpTime.NULL;
 
-  RottingStore(HeapStableStore sound) {
+  RottingStore(HeapStableStore sound, ReadErrors errors) {
     this.sound = sound;
+    this.errors = errors;
   }
 
   public void rot(Rot how) {
@@ -51,6 +55,11 @@ public final class RottingStore implements StableStore {
 
   public boolean isRotten() {
     return rot != Rot.NONE;
+  }
+
+  /** Lets a compaction meet a read error, which all flushes repeat until the store is reopened. */
+  public void failCompaction() {
+    compactionFailed = true;
   }
 
   /** Flips a bit of the next copy that arrives, after its chunks have been checked. */
@@ -72,10 +81,15 @@ public final class RottingStore implements StableStore {
   /** Opens what can be read of it. */
   StableStore openDamaged() throws IOException {
     failIf(rot == Rot.OPENING);
+    compactionFailed = false;
     return this;
   }
 
-  private static void failIf(boolean isMet) throws DamagedFileException {
+  private void failIf(boolean isMet) throws DamagedFileException {
+    String passing = errors.ofStore();
+    if (passing != null) {
+      throw new DamagedFileException(FILE, passing);
+    }
     if (isMet) {
       throw new DamagedFileException(FILE, "a wrong checksum");
     }
@@ -84,6 +98,32 @@ public final class RottingStore implements StableStore {
   @Override
   public void verifyFile(String name) throws DamagedFileException {
     failIf(isRotten());
+  }
+
+  @Override
+  public List<StoreFile> files() {
+    return List.of(
+        new StoreFile() {
+          @Override
+          public String name() {
+            return FILE;
+          }
+
+          @Override
+          public long bytes() {
+            return 0;
+          }
+
+          @Override
+          public void verify() throws DamagedFileException {
+            verifyFile(FILE);
+          }
+        });
+  }
+
+  @Override
+  public boolean needsReopening() {
+    return compactionFailed;
   }
 
   @Override
@@ -98,6 +138,9 @@ public final class RottingStore implements StableStore {
 
   @Override
   public void flush(Entries sorted, OpTime upTo) throws IOException {
+    if (compactionFailed) {
+      throw new DamagedFileException(FILE, ReadErrors.REFUSAL);
+    }
     failIf(rot == Rot.FLUSHES || rot == Rot.MISSING_TABLE);
     sound.flush(sorted, upTo);
   }
@@ -149,6 +192,10 @@ public final class RottingStore implements StableStore {
     }
 
     private void read(int block) {
+      String passing = errors.ofStore();
+      if (passing != null) {
+        throw new DamagedDataException("a block of " + FILE + " cannot be read: " + passing);
+      }
       if (rot == Rot.READS && Math.floorMod(block, BLOCKS) == 0) {
         throw new DamagedDataException("a block of " + FILE + " has a wrong checksum");
       }

@@ -180,13 +180,15 @@ public final class SimMember implements Endpoint {
     if (syncsSlowly) {
       threads.runSlowly();
     }
+    disks.readErrors.onlyWhile(() -> node == null || world.timeline().isInEventOf(now));
     Peers peers = network.join(now);
     Strategies.TransactionStrategy transactions = world.strategies().transactions();
     ReplicaNode opened =
         ReplicaNode.open(
             settings,
             new NodePorts(
-                syncsSlowly ? new SimDisk(disks.log, threads::goOnMeanwhile) : disks.log,
+                disks.readErrors.on(
+                    syncsSlowly ? new SimDisk(disks.log, threads::goOnMeanwhile) : disks.log),
                 disks.stores(knownLevel, userRequests, world.strategies().indexing()),
                 HeapSpill::new,
                 clock,
@@ -203,6 +205,7 @@ public final class SimMember implements Endpoint {
       world.coverage().count(Coverage.Event.TORN_TAIL);
     }
     node = opened;
+    world.strategies().afterStart().accept(opened);
     world.trace().note("start", place);
   }
 
@@ -299,6 +302,11 @@ public final class SimMember implements Endpoint {
   /** The stable store, to damage it. */
   public RottingStore store() {
     return disks.rotting;
+  }
+
+  /** The read errors of its disks that pass. */
+  public ReadErrors readErrors() {
+    return disks.readErrors;
   }
 
   /** Notes that its oplog was damaged on purpose. */

@@ -4,10 +4,12 @@ package io.tapdb.sim.member;
 import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.MemoryDisk;
+import io.tapdb.replica.ReplicaNode;
 import io.tapdb.replica.SafetyRules;
 import io.tapdb.replica.backup.client.BackupRules;
 import io.tapdb.replica.port.Dispatcher;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -21,6 +23,7 @@ import java.util.function.UnaryOperator;
  * @param receiving how a member receives requests
  * @param backups rules of the tool that takes backups
  * @param indexing rules of search indexes
+ * @param afterStart what happens to a node that has started
  */
 public record Strategies(
     Durability durability,
@@ -29,7 +32,8 @@ public record Strategies(
     BeforeStart beforeStart,
     UnaryOperator<Dispatcher> receiving,
     BackupRules backups,
-    IndexingRules indexing) {
+    IndexingRules indexing,
+    Consumer<ReplicaNode> afterStart) {
   /** Correct behavior. */
   public static final Strategies HONEST =
       new Strategies(
@@ -39,7 +43,8 @@ public record Strategies(
           disk -> {},
           UnaryOperator.identity(),
           BackupRules.SOUND,
-          IndexingRules.SOUND);
+          IndexingRules.SOUND,
+          node -> {});
 
   /** The rules of transactions for one member. */
   public interface TransactionStrategy {
@@ -59,37 +64,49 @@ public record Strategies(
 
   /** Returns these strategies with another treatment of stopped disks. */
   public Strategies with(BeforeStart other) {
-    return new Strategies(durability, rules, transactions, other, receiving, backups, indexing);
+    return new Strategies(
+        durability, rules, transactions, other, receiving, backups, indexing, afterStart);
   }
 
   /** Returns these strategies with another way to receive requests. */
   public Strategies receiving(UnaryOperator<Dispatcher> other) {
-    return new Strategies(durability, rules, transactions, beforeStart, other, backups, indexing);
+    return new Strategies(
+        durability, rules, transactions, beforeStart, other, backups, indexing, afterStart);
   }
 
   /** Returns these strategies with another way to sync the log. */
   public Strategies with(Durability other) {
-    return new Strategies(other, rules, transactions, beforeStart, receiving, backups, indexing);
+    return new Strategies(
+        other, rules, transactions, beforeStart, receiving, backups, indexing, afterStart);
   }
 
   /** Returns these strategies with other rules. */
   public Strategies with(SafetyRules other) {
     return new Strategies(
-        durability, other, transactions, beforeStart, receiving, backups, indexing);
+        durability, other, transactions, beforeStart, receiving, backups, indexing, afterStart);
   }
 
   /** Returns these strategies with other rules of backups. */
   public Strategies with(BackupRules other) {
-    return new Strategies(durability, rules, transactions, beforeStart, receiving, other, indexing);
+    return new Strategies(
+        durability, rules, transactions, beforeStart, receiving, other, indexing, afterStart);
   }
 
   /** Returns these strategies with other rules of search indexes. */
   public Strategies with(IndexingRules other) {
-    return new Strategies(durability, rules, transactions, beforeStart, receiving, backups, other);
+    return new Strategies(
+        durability, rules, transactions, beforeStart, receiving, backups, other, afterStart);
   }
 
   /** Returns these strategies with other rules of transactions. */
   public Strategies transacting(TransactionStrategy other) {
-    return new Strategies(durability, rules, other, beforeStart, receiving, backups, indexing);
+    return new Strategies(
+        durability, rules, other, beforeStart, receiving, backups, indexing, afterStart);
+  }
+
+  /** Returns these strategies with another treatment of nodes that have started. */
+  public Strategies afterStart(Consumer<ReplicaNode> other) {
+    return new Strategies(
+        durability, rules, transactions, beforeStart, receiving, backups, indexing, other);
   }
 }

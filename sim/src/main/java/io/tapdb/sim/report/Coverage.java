@@ -92,10 +92,18 @@ public final class Coverage {
     WITNESS_LOST,
     NEEDED_BY_SET,
     DAMAGE_OUTLIVED,
-    HEALED;
+    HEALED,
+    READS_REFUSED,
+    READ_GARBLED,
+    COMPACTION_FAILED,
+    DATA_RESUMED;
 
     /** What happens only where files are damaged. */
     public static final Set<Event> OF_DAMAGE = Set.copyOf(EnumSet.range(STORE_DAMAGED, HEALED));
+
+    /** What happens only where reads fail for a while. */
+    public static final Set<Event> OF_READ_ERRORS =
+        Set.copyOf(EnumSet.range(READS_REFUSED, DATA_RESUMED));
 
     /** What happens in runs of one set. */
     public static final Set<Event> OF_SET =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.sim.invariant.IntactIsNotDamaged;
 import io.tapdb.sim.member.SimMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ final class FaultInjector {
   private static final long LONGEST_PEACE_MILLIS = 5000;
 
   private static final int DAMAGE_WEIGHT = 4;
+  private static final int READ_ERROR_WEIGHT = 8;
 
   private final SimSet set;
   private final ProcessFaults processes;
@@ -20,6 +22,9 @@ final class FaultInjector {
 
   /** Null unless files are damaged in this run. */
   private final DamageFaults damage;
+
+  /** Null unless reads fail in this run. */
+  private final ReadErrorFaults readErrors;
 
   private boolean over;
   private int injected;
@@ -31,6 +36,16 @@ final class FaultInjector {
     ElectionFaults elections = new ElectionFaults(set, this, networks, processes);
     this.damage =
         settings.has(SetSimulation.Feature.DAMAGE) ? new DamageFaults(set, this, processes) : null;
+    this.readErrors =
+        settings.has(SetSimulation.Feature.READ_ERRORS) ? new ReadErrorFaults(set, this) : null;
+    if (readErrors != null) {
+      faults.addAll(networks.all());
+      faults.addAll(processes.keepingDisks());
+      for (int weight = 0; weight < READ_ERROR_WEIGHT; weight++) {
+        faults.addAll(readErrors.all());
+      }
+      return;
+    }
     if (damage != null) {
       // no operator takes a member away, which may be the only sound one
       faults.addAll(networks.all());
@@ -59,6 +74,9 @@ final class FaultInjector {
     if (damage != null) {
       damage.searchLater();
     }
+    if (readErrors != null) {
+      set.invariants.add(new IntactIsNotDamaged());
+    }
     injectLater();
   }
 
@@ -70,6 +88,11 @@ final class FaultInjector {
   /** Whether no damage that was injected is left. */
   boolean isAllHealed() {
     return damage == null || damage.isAllHealed();
+  }
+
+  /** Whether all members have got over the read errors that were injected. */
+  boolean haveReadErrorsPassed() {
+    return readErrors == null || readErrors.haveAllPassed();
   }
 
   private void injectLater() {

@@ -67,6 +67,10 @@ final class RecoveryCheck {
       throw simulation.violation(
           "Liveness", "members do not have the same entries: " + states(), null);
     }
+    if (!simulation.runUntil(bound, set.injector::haveReadErrorsPassed)) {
+      throw simulation.violation(
+          "ReadErrorsPass", "a member has not gone on after read errors: " + states(), null);
+    }
     SetConfig config = config();
     compare(config);
     set.hosts.forEach(this::validate);
@@ -123,6 +127,7 @@ final class RecoveryCheck {
     for (SimMember host : set.hosts) {
       host.slowDisk(false);
       host.clock().correct();
+      host.readErrors().pass();
       if (host.isPaused()) {
         host.resume();
       }

@@ -55,6 +55,8 @@ public final class SetSimulation {
     COMPARE,
     /** Stores, oplogs, votes and copies are damaged, and no operator helps. */
     DAMAGE,
+    /** Reads of stores and oplogs fail for a while, and no byte changes. */
+    READ_ERRORS,
     /** Every fault replaces the primary without its noticing, which is otherwise rare. */
     TWO_PRIMARIES,
     /** Every fault replaces the primary for less time than a transaction may take. */
@@ -345,7 +347,7 @@ public final class SetSimulation {
         invariant,
         String.format(
             Locale.ROOT,
-            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s%s%s",
+            "seed %d, after %d ms: %s: %s | replay: tapdb sim --seed %d --members %d%s%s%s%s%s%s%s%s%s",
             settings.seed(),
             world.timeline.millis(),
             invariant,
@@ -359,7 +361,8 @@ public final class SetSimulation {
             settings.has(Feature.SERIES) ? " --series" : "",
             settings.has(Feature.SEARCH) ? " --search" : "",
             settings.has(Feature.COMPARE) ? " --compare" : "",
-            settings.has(Feature.DAMAGE) ? " --damage" : ""),
+            settings.has(Feature.DAMAGE) ? " --damage" : "",
+            settings.has(Feature.READ_ERRORS) ? " --read-errors" : ""),
         cause);
   }
 }

@@ -30,6 +30,7 @@ final class World {
       RandomGeneratorFactory.of("L64X128MixRandom");
 
   private static final int HEALED = 7310932;
+  private static final int RESUMED = 7310903;
 
   final SetSimulation.Settings settings;
   final RandomGenerator random;
@@ -119,6 +120,8 @@ final class World {
   private void logged(SimMember member, NodeLog.Event event) {
     if (event.id() == HEALED) {
       coverage.count(Coverage.Event.HEALED);
+    } else if (event.id() == RESUMED) {
+      coverage.count(Coverage.Event.DATA_RESUMED);
     }
     String source = timeline.millis() + " m" + member.place() + " " + event.component();
     settings.listener().accept(source + " " + event.message() + " " + event.attributes());

@@ -31,6 +31,7 @@ public final class Timeline {
   private long numbers;
   private long steps;
   private ProcessRun last;
+  private ProcessRun running;
 
   /** An empty queue, at time zero. */
   public Timeline(RandomGenerator random, Trace trace) {
@@ -56,6 +57,11 @@ public final class Timeline {
   /** The process of the last event. */
   public ProcessRun last() {
     return last;
+  }
+
+  /** Whether an event of that process is under way. */
+  public boolean isInEventOf(ProcessRun run) {
+    return run.equals(running);
   }
 
   /** Schedules an event of a process; it is dropped if the process has ended by then. */
@@ -105,7 +111,13 @@ public final class Timeline {
     }
     steps++;
     trace.number(now * OWNERS + run.owner());
-    event.task().run();
+    ProcessRun outer = running;
+    running = run;
+    try {
+      event.task().run();
+    } finally {
+      running = outer;
+    }
     return true;
   }
 }

@@ -17,6 +17,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.UserRequests;
 import io.tapdb.sim.member.MemberWorld;
+import io.tapdb.sim.member.ReadErrors;
 import io.tapdb.sim.member.RottingStore;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.testkit.FinalChecks;
@@ -139,6 +140,14 @@ public final class TestMember {
 
   void roomForCopy(boolean has) {
     host.roomForCopy(has);
+  }
+
+  ReadErrors readErrors() {
+    return host.readErrors();
+  }
+
+  void failCompaction() {
+    host.store().failCompaction();
   }
 
   MemoryDisk logDisk() {
