@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.IndexGap;
 import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchEvents;
 import io.tapdb.engine.searchindex.SearchSummary;
@@ -84,6 +85,22 @@ class SearchIndexesTest {
     assertThatThrownBy(() -> engine.found("tea")).hasMessageContaining("is being built");
     engine.settle();
     assertThat(engine.found("tea")).hasSize(3 + MANY);
+  }
+
+  @Test
+  void anIndexIsNewUntilItHasAnsweredWhateverItsDefinition() {
+    insert(0, MANY);
+    engine.create("default", SearchedEngine.TEXT);
+    long defined = test.engine().published().timestamp();
+    var unused = engine.work(0);
+    engine.update("default", "{mappings: {dynamic: true}}");
+    assertThat(test.engine().search().gaps())
+        .extracting(IndexGap::newSince)
+        .containsExactly(defined);
+
+    engine.settle();
+    engine.update("default", SearchedEngine.TEXT);
+    assertThat(test.engine().search().gaps()).as("the old definition answers").isEmpty();
   }
 
   @Test
@@ -345,13 +362,16 @@ class SearchIndexesTest {
   @Test
   void onlySoManyIndexesKeepTheirWriters() throws IOException {
     IntStream.range(0, 5).forEach(each -> engine.create("i" + each, SearchedEngine.TEXT));
+    engine.settle();
     insert(0, 3);
     test.engine().maintenance().advanceStable(test.engine().published());
     var unused = engine.work(SearchedEngine.REFRESH_MILLIS);
     // an index commits when it gives its writer up
     int committed = 0;
     for (String name : engine.directories.names()) {
-      committed += DirectoryReader.indexExists(engine.directories.open(name)) ? 1 : 0;
+      try (DirectoryReader lastCommit = DirectoryReader.open(engine.directories.open(name))) {
+        committed += lastCommit.numDocs() > 0 ? 1 : 0;
+      }
     }
     assertThat(committed).isEqualTo(4);
   }

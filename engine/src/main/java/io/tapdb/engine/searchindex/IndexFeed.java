@@ -131,6 +131,8 @@ final class IndexFeed {
     }
     marks = new Marks(marks.complete(), marks.newest(), reached);
     if (marks.isBuilt()) {
+      // before it counts as ready, so that no crash takes that back
+      makeDurable();
       refresh();
       subject.report(SearchEvents.Kind.BUILT, "");
     }
@@ -178,9 +180,13 @@ final class IndexFeed {
 
   void commit() throws IOException {
     if (open && marks != null && files.isWriting()) {
-      files.commit(marks.note(subject.index()));
-      committed = marks;
+      makeDurable();
     }
+  }
+
+  private void makeDurable() throws IOException {
+    files.commit(marks.note(subject.index()));
+    committed = marks;
   }
 
   /** The rows that were read since the last call, if there are so many; otherwise 0. */

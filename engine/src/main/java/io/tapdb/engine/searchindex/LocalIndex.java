@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.syntax.SearchSyntax;
@@ -52,6 +51,7 @@ final class LocalIndex {
   /** Whether queries are served before the first build ends, since the collection was small. */
   private volatile boolean answersEarly;
 
+  private volatile BuildHistory history;
   private volatile boolean suspected;
   private volatile boolean mergeWanted;
   private volatile String failure;
@@ -59,8 +59,9 @@ final class LocalIndex {
   /** The timestamp up to which rows should be trimmed; 0 if that is not worth it yet. */
   private volatile long trimmable;
 
-  LocalIndex(Subject subject) {
+  LocalIndex(Subject subject, BuildHistory history) {
     SearchIndexEntry index = subject.index();
+    this.history = history;
     this.subject = subject;
     this.settings = subject.shared().settings();
     this.files =
@@ -104,11 +105,13 @@ final class LocalIndex {
       subject.report(SearchEvents.Kind.FAILED, String.valueOf(failed.getMessage()));
     }
     failure = String.valueOf(failed.getMessage());
+    history = history.withFailure();
   }
 
   private void rebuild(String reason) {
     subject.shared().counts().rebuilds.increment();
     subject.report(SearchEvents.Kind.REBUILDING, reason);
+    history = history();
     answersEarly = subject.isSmall();
     behind = true;
     try {
@@ -240,7 +243,20 @@ final class LocalIndex {
         lock.unlock();
       }
     }
+    return isQueryable();
+  }
+
+  /** Whether it is known to {@link #answers answer}; this reads nothing. */
+  boolean isQueryable() {
     return overlay.hasState() || answersEarly;
+  }
+
+  BuildHistory history() {
+    return isQueryable() ? BuildHistory.ANSWERED : history;
+  }
+
+  double progress() {
+    return feed.progress();
   }
 
   /**
@@ -253,7 +269,7 @@ final class LocalIndex {
       shared = overlay.at(committed, files.empty(), true, memory);
       if (shared == null) {
         catchUp(committed.timestamp(), memory);
-        if (!overlay.hasState() && !answersEarly) {
+        if (!isQueryable()) {
           throw notBuilt();
         }
         shared = overlay.at(committed, files.empty(), false, memory);
@@ -291,8 +307,8 @@ final class LocalIndex {
   }
 
   TapdbException notBuilt() {
-    return new TapdbException(
-        ErrorCode.UNKNOWN_ERROR,
+    return IndexGap.error(
+        subject.index(),
         subject
             + " is being built on this member ("
             + Math.round(100 * feed.progress())

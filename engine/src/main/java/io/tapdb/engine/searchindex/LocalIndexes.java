@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -134,13 +135,54 @@ final class LocalIndexes {
     String name = subject.name();
     if (!open.containsKey(name) && !refused.containsKey(name)) {
       try {
-        open.put(name, new LocalIndex(subject));
+        open.put(name, new LocalIndex(subject, historyBefore(subject)));
         found.remove(name);
       } catch (TapdbException unknown) {
         refused.put(name, unknown.getMessage());
         subject.report(SearchEvents.Kind.FAILED, unknown.getMessage());
       }
     }
+  }
+
+  /** A new definition does not make an index new. */
+  private BuildHistory historyBefore(Subject subject) {
+    long newSince =
+        opened(Subject.prefix(subject.collection(), subject.index())).stream()
+            .mapToLong(earlier -> earlier.history().newSince())
+            .reduce(subject.index().since(), Math::min);
+    return new BuildHistory(newSince, false);
+  }
+
+  /** The indexes that do not answer, or whose files have not been opened yet; it reads nothing. */
+  List<IndexGap> gaps() {
+    List<IndexGap> gaps = new ArrayList<>();
+    for (CollectionEntry collection : shared.catalogs().newest().having(Trait.SEARCHED)) {
+      for (SearchIndexEntry index : collection.searchIndexes()) {
+        gap(new Subject(shared, collection, index)).ifPresent(gaps::add);
+      }
+    }
+    return gaps;
+  }
+
+  private Optional<IndexGap> gap(Subject subject) {
+    SearchIndexEntry index = subject.index();
+    List<LocalIndex> versions = opened(Subject.prefix(subject.collection(), index));
+    boolean isRefused = refused.containsKey(subject.name());
+    if (versions.isEmpty()
+        ? subject.isSmall() && !isRefused
+        : versions.stream().anyMatch(LocalIndex::isQueryable)) {
+      return Optional.empty();
+    }
+    BuildHistory history =
+        versions.isEmpty() ? historyBefore(subject) : versions.getFirst().history();
+    return Optional.of(
+        new IndexGap(
+            subject.collection().namespace(),
+            index.name(),
+            index.id(),
+            history.newSince(),
+            history.failed() || isRefused,
+            versions.isEmpty() ? 0 : versions.getFirst().progress()));
   }
 
   /** Opens what the catalog has gained and deletes what is no longer needed; by the indexer. */

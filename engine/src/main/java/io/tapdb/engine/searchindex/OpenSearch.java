@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
@@ -55,8 +54,8 @@ public final class OpenSearch implements AutoCloseable {
     } catch (IOException | UncheckedIOException | InternalError failed) {
       // an InternalError is how the JVM reports a mapped file that cannot be read
       index.suspect();
-      throw new TapdbException(
-          ErrorCode.UNKNOWN_ERROR,
+      throw IndexGap.error(
+          index.subject().index(),
           index.subject()
               + " cannot be read, and is rebuilt if it is damaged: "
               + failed.getMessage());

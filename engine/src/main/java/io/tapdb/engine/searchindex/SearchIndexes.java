@@ -93,8 +93,7 @@ public final class SearchIndexes implements AutoCloseable {
       throw new TapdbException(ErrorCode.QUERY_PLAN_KILLED, subject + " has been dropped");
     }
     throw versions.isEmpty()
-        ? new TapdbException(
-            ErrorCode.UNKNOWN_ERROR, subject + " has failed: " + indexes.refusal(collection, index))
+        ? IndexGap.error(index, subject + " has failed: " + indexes.refusal(collection, index))
         : versions.getFirst().notBuilt();
   }
 
@@ -153,6 +152,11 @@ public final class SearchIndexes implements AutoCloseable {
   /** The versions of an index on this member, newest first; none if it has been dropped. */
   public List<VersionStatus> status(CollectionEntry collection, SearchIndexEntry index) {
     return indexes.status(collection, index);
+  }
+
+  /** The indexes that this member cannot search at this moment; it reads nothing. */
+  public List<IndexGap> gaps() {
+    return indexes.gaps();
   }
 
   /** The state of all indexes, at most a few seconds old; it reads nothing. */
