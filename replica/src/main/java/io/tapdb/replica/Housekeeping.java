@@ -47,7 +47,8 @@ final class Housekeeping {
   }
 
   /**
-   * Watches for requests that have to end, the memory of the store, the disk, and changes of users.
+   * Watches for requests that have to end, the memory of the store, the disk, search indexes, and
+   * changes of users.
    */
   void startChecks() {
     StoreAccounts store =
@@ -65,6 +66,7 @@ final class Housekeeping {
                 }
                 data.maintenance().stall().look();
               });
+          context.member().reviewSearch();
           refreshUsers();
         });
   }

@@ -11,6 +11,7 @@ import io.tapdb.election.core.StartFacts;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
+import io.tapdb.engine.searchindex.IndexGap;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.auth.access.UserDirectoryCache;
@@ -27,6 +28,8 @@ import io.tapdb.replica.member.Forming;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.member.MemberSetup;
 import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.member.SearchSurvey;
+import io.tapdb.replica.member.SearchWatch;
 import io.tapdb.replica.member.StandaloneMembership;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.FeatureLevels;
@@ -61,6 +64,9 @@ import io.tapdb.replica.sync.Rollback;
 import io.tapdb.replica.sync.SyncRepairContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.bson.types.ObjectId;
 
 /** Builds a node from its parts, as a member of a set or standalone. */
@@ -254,9 +260,17 @@ final class NodeAssembly {
             this::coreSettings,
             events -> dataPlane(progress, events),
             progress,
+            new SearchWatch(
+                this::searchGaps, new SearchSurvey(ports.peers(), ports.clock()), rules.search()),
             () -> concerns.defaults().isWriteChosen(),
             parameters.allowMultipleArbiters.get()),
         ports);
+  }
+
+  private Optional<List<IndexGap>> searchGaps() {
+    List<IndexGap> gaps = new ArrayList<>();
+    boolean isOpen = data.use(() -> gaps.addAll(data.engine().search().gaps()));
+    return isOpen ? Optional.of(gaps) : Optional.empty();
   }
 
   private CoreSettings coreSettings() {

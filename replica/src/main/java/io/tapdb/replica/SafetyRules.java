@@ -7,6 +7,7 @@ import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.replica.changestream.StreamRules;
 import io.tapdb.replica.fitness.FitnessRule;
+import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.link.feed.FeedRules;
 import io.tapdb.replica.sync.CommitRule;
 import io.tapdb.replica.sync.CopyRule;
@@ -24,6 +25,7 @@ import io.tapdb.replica.sync.CopyRule;
  * @param founding when a new set may be founded
  * @param copies what keeps damage from travelling
  * @param fitness what keeps healing from doing harm
+ * @param search what a member without its search indexes is fit for
  */
 public record SafetyRules(
     VotingRule voting,
@@ -34,7 +36,8 @@ public record SafetyRules(
     LinkRules links,
     FoundingRule founding,
     CopyRule copies,
-    FitnessRule fitness) {
+    FitnessRule fitness,
+    SearchFitness.Rule search) {
   public static final SafetyRules SOUND =
       new SafetyRules(
           VotingRule.RULES,
@@ -45,58 +48,66 @@ public record SafetyRules(
           LinkRules.SOUND,
           FoundingRule.SOUND,
           CopyRule.SOUND,
-          FitnessRule.SOUND);
+          FitnessRule.SOUND,
+          SearchFitness.Rule.SOUND);
 
   /** Returns these rules with another way to vote. */
   public SafetyRules with(VotingRule other) {
     return new SafetyRules(
-        other, commit, transactions, streams, feeds, links, founding, copies, fitness);
+        other, commit, transactions, streams, feeds, links, founding, copies, fitness, search);
   }
 
   /** Returns these rules with another way to commit entries. */
   public SafetyRules with(CommitRule other) {
     return new SafetyRules(
-        voting, other, transactions, streams, feeds, links, founding, copies, fitness);
+        voting, other, transactions, streams, feeds, links, founding, copies, fitness, search);
   }
 
   /** Returns these rules with others for transactions. */
   public SafetyRules with(TransactionRules other) {
-    return new SafetyRules(voting, commit, other, streams, feeds, links, founding, copies, fitness);
+    return new SafetyRules(
+        voting, commit, other, streams, feeds, links, founding, copies, fitness, search);
   }
 
   /** Returns these rules with others for change streams. */
   public SafetyRules with(StreamRules other) {
     return new SafetyRules(
-        voting, commit, transactions, other, feeds, links, founding, copies, fitness);
+        voting, commit, transactions, other, feeds, links, founding, copies, fitness, search);
   }
 
   /** Returns these rules with others for feeds. */
   public SafetyRules with(FeedRules other) {
     return new SafetyRules(
-        voting, commit, transactions, streams, other, links, founding, copies, fitness);
+        voting, commit, transactions, streams, other, links, founding, copies, fitness, search);
   }
 
   /** Returns these rules with others for the targets of links. */
   public SafetyRules with(LinkRules other) {
     return new SafetyRules(
-        voting, commit, transactions, streams, feeds, other, founding, copies, fitness);
+        voting, commit, transactions, streams, feeds, other, founding, copies, fitness, search);
   }
 
   /** Returns these rules with another one for founding a set. */
   public SafetyRules withFounding(FoundingRule other) {
     return new SafetyRules(
-        voting, commit, transactions, streams, feeds, links, other, copies, fitness);
+        voting, commit, transactions, streams, feeds, links, other, copies, fitness, search);
   }
 
   /** Returns these rules with another one for copies. */
   public SafetyRules with(CopyRule other) {
     return new SafetyRules(
-        voting, commit, transactions, streams, feeds, links, founding, other, fitness);
+        voting, commit, transactions, streams, feeds, links, founding, other, fitness, search);
   }
 
   /** Returns these rules with another one for damaged members. */
   public SafetyRules withFitness(FitnessRule other) {
     return new SafetyRules(
-        voting, commit, transactions, streams, feeds, links, founding, copies, other);
+        voting, commit, transactions, streams, feeds, links, founding, copies, other, search);
+  }
+
+  /** Returns these rules with another one for members that lack search indexes. */
+  public SafetyRules withSearch(SearchFitness.Rule other) {
+    return new SafetyRules(
+        voting, commit, transactions, streams, feeds, links, founding, copies, fitness, other);
   }
 }

@@ -64,7 +64,7 @@ final class Layers {
   /** The top-level packages of replica, each with its subpackages, from the bottom up. */
   static final List<String> REPLICA_PACKAGES =
       List.of(
-          ("identity level peer port data parameter session sync slow shape member concern flow"
+          ("fitness identity level peer port data parameter session sync slow shape member concern flow"
                   + " mirroredread health changestream auth node scrub history compare link backup command")
               .split(" "));
 

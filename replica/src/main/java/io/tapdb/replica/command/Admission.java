@@ -6,8 +6,10 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.view.CoreView.LeaderPhase;
+import io.tapdb.engine.searchindex.IndexGap;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.member.Refusals;
 import io.tapdb.replica.port.SetView;
@@ -101,9 +103,30 @@ public final class Admission {
     }
   }
 
-  /** Adds the topology version to an error reply, so that clients can ignore outdated errors. */
+  /** Makes the failure of a search retryable, if another member could answer it. */
+  TapdbException forDriver(Invocation invocation, TapdbException failure) {
+    Value index = failure.details().get(IndexGap.FIELD);
+    if (!index.isString()) {
+      return failure;
+    }
+    AnyErrorCode code =
+        switch (member.searchRetry(index.string(), ReadPreference.reach(invocation.command()))) {
+          case NEVER -> failure.code();
+          case AGAIN -> ErrorCode.EXCEEDED_TIME_LIMIT;
+          case ELSEWHERE -> ErrorCode.NOT_PRIMARY_OR_SECONDARY;
+        };
+    return new TapdbException(code, failure.getMessage(), failure.details());
+  }
+
+  /**
+   * Adds the topology version to an error reply, so that clients can ignore outdated errors. A
+   * search gets none: its driver knows that version, and would choose this member again.
+   */
   Doc withTopology(Doc reply, AnyErrorCode code) {
-    if (!member.isInSet() || !isOfState(code) || reply.has("topologyVersion")) {
+    if (!member.isInSet()
+        || !isOfState(code)
+        || reply.has("topologyVersion")
+        || reply.has(IndexGap.FIELD)) {
       return reply;
     }
     DocWriter more = new DocWriter(reply.length() + 64).copyAll(reply);

@@ -68,6 +68,11 @@ public final class Invocation {
      */
     default void complete(Invocation invocation, DocWriter reply) {}
 
+    /** The error that the client gets for a failure. */
+    default TapdbException told(Invocation invocation, TapdbException failure) {
+      return failure;
+    }
+
     /**
      * Called once.
      *

@@ -142,7 +142,8 @@ final class PendingReply {
     send(fields, null);
   }
 
-  void fail(TapdbException failure) {
+  void fail(TapdbException cause) {
+    TapdbException failure = end.told(invocation, cause);
     DocWriter reply =
         new DocWriter()
             .put("ok", 0.0)

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.fitness.SearchFitness.Reach;
 import java.util.Set;
 
 /** Checks read preferences and says whether they allow secondaries. */
@@ -65,6 +66,17 @@ final class ReadPreference {
       return isTrue(command.get("secondaryOk")) || isTrue(command.get("slaveOk"));
     }
     return preference.isDocument() && !preference.doc().get("mode").sameBytes(PRIMARY);
+  }
+
+  /** Where else a driver may send a request. With primaryPreferred it has no choice here. */
+  static Reach reach(Doc command) {
+    Value preference = command.get(FIELD);
+    Value mode = preference.isDocument() ? preference.doc().get("mode") : PRIMARY;
+    return switch (mode.isString() ? mode.string() : "") {
+      case "secondary" -> Reach.SECONDARIES;
+      case "secondaryPreferred", "nearest" -> Reach.ALL;
+      default -> Reach.NONE;
+    };
   }
 
   /** The flag {@code secondaryOk}, which clients used before there were read preferences. */

@@ -76,6 +76,11 @@ public final class RequestEnd implements Invocation.Consumer {
   }
 
   @Override
+  public TapdbException told(Invocation invocation, TapdbException failure) {
+    return admission.forDriver(invocation, failure);
+  }
+
+  @Override
   public void ended(Invocation ended, Doc reply, TapdbException failure) {
     if (reply.length() < MemoryClaim.STEP_BYTES) {
       send(ended, reply, failure);

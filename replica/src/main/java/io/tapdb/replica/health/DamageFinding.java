@@ -1,20 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.health;
 
-import io.tapdb.document.Printable;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.fitness.HealingState;
-import io.tapdb.replica.sync.MemberPoll;
 import java.util.List;
 import java.util.Optional;
 
 /** Reports the damage that a member has found in its own files. */
 public final class DamageFinding {
-  private static final String FIELD = "damage";
-
   private DamageFinding() {}
 
   /**
@@ -52,28 +47,5 @@ public final class DamageFinding {
         .numbers()
         .get("healing")
         .sameBytes(Value.of(HealingState.Step.NOT_NEEDED.toString()));
-  }
-
-  /** Adds the finding of this member to its reply to a survey. */
-  public static void write(Finding finding, DocWriter reply) {
-    finding.write(reply.openArray(FIELD));
-    reply.close();
-  }
-
-  /** The finding in the reply of another member, with a remedy that names that member. */
-  public static List<Finding> in(MemberPoll.Answer answer) {
-    Value listed = answer.reply() == null ? Value.MISSING : answer.reply().get(FIELD);
-    String host = Printable.name(answer.host());
-    return (listed.isArray() ? listed.doc() : Doc.EMPTY)
-        .documents().stream()
-            .map(Finding::read)
-            .map(
-                each ->
-                    new Finding(
-                        each.problem(),
-                        each.text(),
-                        each.numbers(),
-                        each.command().replace("this member", host)))
-            .toList();
   }
 }

@@ -26,7 +26,9 @@ public final class ReadErrorFinding {
             .put("host", host)
             .putDocs("files", refused.stream().map(each -> each.describe().build()).toList());
     String text =
-        "the disk of this member refuses reads ("
+        "the disk of "
+            + (host.isEmpty() ? "this member" : host)
+            + " refuses reads ("
             + refused.getFirst().reason()
             + "); the member goes on by itself if that passes within "
             + DamageRecord.PATIENCE.toMinutes()

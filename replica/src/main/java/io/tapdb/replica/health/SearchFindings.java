@@ -2,16 +2,58 @@
 package io.tapdb.replica.health;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.searchindex.IndexGap;
 import io.tapdb.engine.searchindex.SearchSummary;
+import io.tapdb.replica.member.SearchWatch;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the search indexes that need an operator. */
 public final class SearchFindings {
   private static final int MAX_NAMED = 10;
 
+  private static final String REBUILDING = "searchIndexRebuilding";
+
   private SearchFindings() {}
+
+  /** The problem of a member that rebuilds indexes, if it does. */
+  public static Optional<Finding> rebuilding(String host, SearchWatch.Status status) {
+    List<IndexGap> all = status.rebuilds();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    List<IndexGap> named = all.stream().limit(MAX_NAMED).toList();
+    String text =
+        (host + " is rebuilding the search " + (all.size() == 1 ? "index " : "indexes "))
+            + named.stream().map(SearchFindings::name).collect(Collectors.joining(", "))
+            + (all.size() > named.size() ? " and " + (all.size() - named.size()) + " more" : "")
+            + (". " + status.verdict().why());
+    List<Doc> indexes = named.stream().map(SearchFindings::figures).toList();
+    Doc facts = new DocWriter().put("host", host).putDocs("indexes", indexes).build();
+    return Optional.of(new Finding(REBUILDING, text, facts));
+  }
+
+  private static String name(IndexGap gap) {
+    return "'"
+        + gap.name()
+        + "' of "
+        + gap.collection()
+        + " ("
+        + (int) (100 * gap.progress())
+        + " %)";
+  }
+
+  private static Doc figures(IndexGap gap) {
+    return new DocWriter()
+        .put("ns", gap.collection().toString())
+        .put("index", gap.name())
+        .put("progress", gap.progress())
+        .build();
+  }
 
   /** One warning for each index that cannot be written, and each collection that is overloaded. */
   public static List<Finding> of(SearchSummary summary) {

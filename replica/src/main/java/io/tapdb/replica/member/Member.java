@@ -22,6 +22,7 @@ import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.ReportedLevels;
 import io.tapdb.replica.level.RequiredLevels;
 import io.tapdb.replica.peer.StreamAcceptor;
@@ -157,6 +158,9 @@ public final class Member implements Membership, DataEvents {
   private void lookAtLog() {
     LogPositions now = data.oplogPositions();
     Event.FitnessChanged fit = data.fitness();
+    if (searchStatus().verdict().lastResort()) {
+      fit = new Event.FitnessChanged(fit.promised(), fit.canLead(), true);
+    }
     if (!fit.equals(fitness)) {
       fitness = fit;
       core.on(fit, nowMillis()).forEach(effects::run);
@@ -199,6 +203,11 @@ public final class Member implements Membership, DataEvents {
     SetView before = view;
     SetView after =
         new SetView(core.view(), setup.processId(), before.counter(), ports.clock().nanos());
+    if (after.state() != before.state()) {
+      // before any client sees the new state
+      setup.searchWatch().review(after);
+    }
+    after = after.withWithdrawn(!searchStatus().verdict().offered());
     if (after.differsForClients(before)) {
       after = after.withCounter(before.counter() + 1);
     }
@@ -289,6 +298,25 @@ public final class Member implements Membership, DataEvents {
   @Override
   public DataMetrics replicationMetrics() {
     return data.metrics();
+  }
+
+  @Override
+  public SearchWatch.Status searchStatus() {
+    return setup.searchWatch().status();
+  }
+
+  @Override
+  public void reviewSearch() {
+    SearchFitness.Verdict before = searchStatus().verdict();
+    setup.searchWatch().review(view);
+    if (!before.equals(searchStatus().verdict())) {
+      post(new Event.Tick());
+    }
+  }
+
+  @Override
+  public SearchFitness.Retry searchRetry(String indexId, SearchFitness.Reach reach) {
+    return setup.searchWatch().retry(view, indexId, reach);
   }
 
   @Override

@@ -26,6 +26,7 @@ import org.bson.types.ObjectId;
  * @param settings the current parameters for elections
  * @param data creates the data plane, given the receiver of its events
  * @param progress the progress of all members
+ * @param searchWatch what its search indexes make it fit for
  * @param writeConcernChosen whether a default write concern was set for the whole set
  * @param multipleArbiters whether a set may have more than one arbiter
  */
@@ -39,5 +40,6 @@ public record MemberSetup(
     Supplier<CoreSettings> settings,
     Function<DataEvents, DataPlane> data,
     Progress progress,
+    SearchWatch searchWatch,
     BooleanSupplier writeConcernChosen,
     boolean multipleArbiters) {}

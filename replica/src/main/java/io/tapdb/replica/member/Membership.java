@@ -13,6 +13,7 @@ import io.tapdb.election.message.NodeReport;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
 import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.ReportedLevels;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
@@ -66,6 +67,19 @@ public interface Membership {
   /** Replication counters; all 0 for a standalone node. */
   default DataMetrics replicationMetrics() {
     return new DataMetrics();
+  }
+
+  /** What its search indexes make this member fit for, as of the last review. */
+  default SearchWatch.Status searchStatus() {
+    return SearchWatch.Status.FIT;
+  }
+
+  /** Takes a new look at the search indexes; called several times a second. */
+  default void reviewSearch() {}
+
+  /** What a driver should do with a search that has failed for the files of that index. */
+  default SearchFitness.Retry searchRetry(String indexId, SearchFitness.Reach reach) {
+    return SearchFitness.Retry.NEVER;
   }
 
   /** Changes with every rollback of this member; starts at 1. */

@@ -16,16 +16,30 @@ import org.bson.types.ObjectId;
  * @param processId different at each start of the process
  * @param counter increases whenever the reply to {@code hello} changes
  * @param madeAtNanos the monotonic time to which the times in {@code core} refer
+ * @param withdrawn whether drivers should leave this secondary alone, although it can be read
  */
-public record SetView(CoreView core, ObjectId processId, long counter, long madeAtNanos) {
+public record SetView(
+    CoreView core, ObjectId processId, long counter, long madeAtNanos, boolean withdrawn) {
+
+  /** Of a member that is offered to drivers. */
+  public SetView(CoreView core, ObjectId processId, long counter, long madeAtNanos) {
+    this(core, processId, counter, madeAtNanos, false);
+  }
+
+  /** The same view, withdrawn or not; only a secondary can be. */
+  public SetView withWithdrawn(boolean wanted) {
+    return new SetView(
+        core, processId, counter, madeAtNanos, wanted && state() == MemberState.SECONDARY);
+  }
 
   public SetView withCounter(long newCounter) {
-    return new SetView(core, processId, newCounter, madeAtNanos);
+    return new SetView(core, processId, newCounter, madeAtNanos, withdrawn);
   }
 
   /** Whether the difference from that view must be announced to clients. */
   public boolean differsForClients(SetView other) {
     return state() != other.state()
+        || withdrawn != other.withdrawn
         || term() != other.term()
         || isWritable() != other.isWritable()
         || core.role().primaryId() != other.core.role().primaryId()

@@ -17,10 +17,13 @@ import io.tapdb.election.message.VoteMessage;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.replica.data.BsonDocuments;
 import io.tapdb.replica.data.MemberFiles;
+import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.level.RequiredLevels;
 import io.tapdb.replica.member.Member;
 import io.tapdb.replica.member.MemberSetup;
+import io.tapdb.replica.member.SearchSurvey;
+import io.tapdb.replica.member.SearchWatch;
 import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.Dispatcher;
@@ -41,6 +44,7 @@ import io.tapdb.sim.time.Timeline;
 import io.tapdb.sim.time.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.bson.types.ObjectId;
@@ -122,9 +126,10 @@ final class VotingHost implements Endpoint {
                   files,
                   new RequiredLevels(DirectoryMark.NONE),
                   core,
-                  () -> io.tapdb.election.core.CoreSettings.DEFAULT,
+                  () -> CoreSettings.DEFAULT,
                   events -> data,
                   new Progress(),
+                  withoutIndexes(ports),
                   () -> true,
                   false),
               ports);
@@ -136,6 +141,11 @@ final class VotingHost implements Endpoint {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
+  }
+
+  private static SearchWatch withoutIndexes(NodePorts ports) {
+    return new SearchWatch(
+        Optional::empty, new SearchSurvey(ports.peers(), ports.clock()), SearchFitness.Rule.SOUND);
   }
 
   private static void fail(Throwable fault) {

@@ -11,7 +11,7 @@ import io.tapdb.replica.command.CommandSpec;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.command.RunsOn;
 import io.tapdb.replica.data.NodeData;
-import io.tapdb.replica.health.DamageFinding;
+import io.tapdb.replica.health.FitnessFindings;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.port.SetView;
@@ -58,9 +58,8 @@ public final class ReplSetHasEntriesCommand extends Command {
               data.oplog(),
               isSurvey ? OplogQuery.readable(data.oplog(), asked) : asked,
               node.member().rollbackId());
-      String self = view.self().map(member -> member.host().toString()).orElse("");
-      DamageFinding.of(self, data.damage().all(), node.healing())
-          .ifPresent(finding -> DamageFinding.write(finding, reply));
+      FitnessFindings.write(
+          FitnessFindings.own(node.member(), data.damage(), node.healing()), reply);
       invocation.reply(
           Standings.write(Standings.of(data, view.core(), node.clock().nanos()), reply));
     } catch (IOException failed) {

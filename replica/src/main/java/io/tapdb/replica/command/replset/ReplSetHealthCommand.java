@@ -19,10 +19,10 @@ import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Diagnosis;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Finding;
+import io.tapdb.replica.health.FitnessFindings;
 import io.tapdb.replica.health.HealthReport;
 import io.tapdb.replica.health.IssuerFindings;
 import io.tapdb.replica.health.ProcessRemedies;
-import io.tapdb.replica.health.ReadErrorFinding;
 import io.tapdb.replica.health.SearchFindings;
 import io.tapdb.replica.health.Symptoms;
 import io.tapdb.replica.identity.Action;
@@ -79,6 +79,7 @@ public final class ReplSetHealthCommand extends SetCommand {
   void run(Invocation invocation, Arguments arguments) {
     boolean asks = !arguments.first().sameBytes(OWN);
     poll(
+        invocation,
         polled -> {
           SetView view = member().view();
           ComparisonReport compared = comparison.report();
@@ -96,14 +97,14 @@ public final class ReplSetHealthCommand extends SetCommand {
   }
 
   /** Finds what only other members can tell. Both polls may wait for one, so they run together. */
-  private void poll(Consumer<List<Finding>> done) {
+  private void poll(Invocation invocation, Consumer<List<Finding>> done) {
     List<Finding> ofLinks = new CopyOnWriteArrayList<>();
-    List<Finding> ofDamage = new CopyOnWriteArrayList<>();
+    List<Finding> ofMembers = new CopyOnWriteArrayList<>();
     AtomicInteger running = new AtomicInteger(2);
     Runnable ended =
         () -> {
           if (running.decrementAndGet() == 0) {
-            done.accept(Stream.concat(ofDamage.stream(), ofLinks.stream()).toList());
+            done.accept(Stream.concat(ofMembers.stream(), ofLinks.stream()).toList());
           }
         };
     SetView view = member().view();
@@ -114,8 +115,8 @@ public final class ReplSetHealthCommand extends SetCommand {
           OplogQuery.survey(List.of()),
           MEMBER_MILLIS,
           answers -> {
-            answers.forEach(each -> ofDamage.addAll(DamageFinding.in(each)));
-            node.workers().execute(ended);
+            ofMembers.addAll(FitnessFindings.ofOthers(view, answers));
+            invocation.guarding(node.workers()).execute(ended);
           });
     } else {
       ended.run();
@@ -162,9 +163,7 @@ public final class ReplSetHealthCommand extends SetCommand {
             member().whyUnformed(),
             node.clock().nanos() / NANOS_PER_MILLI);
     List<Finding> findings = new ArrayList<>(Diagnosis.of(seen));
-    String self = view.self().map(member -> member.host().toString()).orElse("");
-    DamageFinding.of(self, node.data().damage().all(), node.healing()).ifPresent(findings::add);
-    ReadErrorFinding.of(self, node.data().damage().suspects()).ifPresent(findings::add);
+    findings.addAll(FitnessFindings.own(member(), node.data().damage(), node.healing()));
     findings.addAll(polled);
     findings.addAll(compared.problems());
     if (view.state().isReadable()) {

@@ -55,7 +55,7 @@ public final class SetFacts {
         .put(old ? "ismaster" : "isWritablePrimary", writable)
         .put("secondary", view.state() == MemberState.SECONDARY);
     view.primary().ifPresent(primary -> into.put("primary", address.apply(primary)));
-    duties(self.get(), into);
+    duties(self.get(), view.withdrawn(), into);
     into.put("me", address.apply(self.get()));
     if (writable) {
       into.put("electionId", ElectionId.of(view.term()));
@@ -88,14 +88,14 @@ public final class SetFacts {
     }
   }
 
-  private static void duties(Member self, DocWriter into) {
+  private static void duties(Member self, boolean withdrawn, DocWriter into) {
     MemberOptions duties = self.options();
     if (self.isArbiter()) {
       into.put("arbiterOnly", true);
     } else if (self.priority() == 0) {
       into.put("passive", true);
     }
-    if (duties.hidden()) {
+    if (duties.hidden() || withdrawn) {
       into.put("hidden", true);
     }
     if (duties.secondaryDelaySecs() > 0) {

@@ -16,6 +16,7 @@ import io.tapdb.engine.searchindex.VersionStatus;
 import io.tapdb.replica.command.Arguments;
 import io.tapdb.replica.command.Invocation;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.member.SearchSurvey;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.SetView;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
 
 /** Lists the search indexes of a collection, with their state on each member. */
 public record SearchListing(NodeContext node) {
-  static final String COMMAND = "_searchIndexStates";
+  static final String COMMAND = SearchSurvey.COMMAND;
   public static final Set<String> FIELDS = Set.of("name", "id");
 
   private static final long CALL_MILLIS = 2000;
