@@ -10,6 +10,7 @@ import io.tapdb.election.Voter;
 import io.tapdb.election.config.Configs;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -64,7 +65,7 @@ class RandomSetTest {
 
   private static void trouble(VirtualSet set, RandomGenerator random) {
     VirtualNode node = set.nodes.get(random.nextInt(set.nodes.size()));
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(13)) {
       case 0 -> set.kill(node);
       case 1 -> node.alive = false;
       case 2 -> node.paused = !node.paused;
@@ -75,6 +76,7 @@ class RandomSetTest {
       case 7 -> stepDown(set, node, random);
       case 8 -> node.on(new Event.EvidenceOfDeath(termOf(node), random.nextInt(set.nodes.size())));
       case 9 -> campaignAll(set);
+      case 10 -> node.on(new Event.FitnessChanged(OpTime.NULL, true, random.nextInt(4) > 0));
       default -> restart(node);
     }
     VirtualNode writable = set.writable();

@@ -11,6 +11,7 @@ public final class DiskSpeed {
 
   private long maxMicros = QUICK_MICROS;
   private boolean stalled;
+  private boolean indexerHeld;
 
   /** Makes the disk slow, or fast again. */
   public void slow(boolean isSlow) {
@@ -24,6 +25,15 @@ public final class DiskSpeed {
 
   boolean isStalled() {
     return stalled;
+  }
+
+  /** Makes the indexer of search indexes wait, as a large collection would, or lets it go on. */
+  public void holdIndexer(boolean isHeld) {
+    indexerHeld = isHeld;
+  }
+
+  boolean isIndexerHeld() {
+    return indexerHeld;
   }
 
   void atMost(long micros) {

@@ -26,6 +26,7 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
   private static final long FULL_PAUSE_MILLIS = 500;
   private static final int STEPS_DURING_FORCE = 4;
   private static final long STALL_MICROS = 10_000;
+  private static final long HELD_MICROS = 100_000;
   private static final long FORCE_MICROS = 20_000;
 
   private final Timeline timeline;
@@ -121,6 +122,10 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
     }
 
     private void runNext() {
+      if (name.equals("search") && host.speed().isIndexerHeld()) {
+        timeline.after(HELD_MICROS, run, this::runNext);
+        return;
+      }
       // the task stays in the queue while it runs, so that tasks it adds are scheduled separately
       try {
         tasks.element().run();

@@ -358,6 +358,11 @@ public final class SimMember implements Endpoint {
   /** Fills the disk of the store, or frees it. */
   public void fillStoreDisk(boolean full) {
     disks.base.full(full);
+    fillSearchDisk(full);
+  }
+
+  /** Refuses new files of search indexes, or takes them again. */
+  public void fillSearchDisk(boolean full) {
     disks.search.full(full);
   }
 
@@ -368,6 +373,16 @@ public final class SimMember implements Endpoint {
 
   public boolean hasRoomForCopy() {
     return disks.hasRoomForCopy;
+  }
+
+  /** Deletes the files of its search indexes, while no node runs. */
+  public void loseSearchFiles() {
+    disks.search.names().forEach(disks.search::delete);
+  }
+
+  /** Keeps the indexer of this and later processes from its work, or lets it go on. */
+  public void holdIndexer(boolean held) {
+    speed.holdIndexer(held);
   }
 
   /** The threads of the running node. */

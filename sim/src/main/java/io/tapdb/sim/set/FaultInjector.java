@@ -123,6 +123,11 @@ final class FaultInjector {
     injectLater();
   }
 
+  /** Ends the process of a host for a moment, unless too many are down. */
+  void interrupt(SimMember host) {
+    processes.interrupt(host);
+  }
+
   /** Handles a member whose disk was told to fail. */
   void endFailed(SimMember member) {
     if (member.hasFailedAsRequested()) {

@@ -49,7 +49,10 @@ public final class SetSimulation {
     BACKUPS,
     /** A time series collection, and an ordinary one that gets the same writes. */
     SERIES,
-    /** A collection with search indexes, whose searches are compared with scans. */
+    /**
+     * A collection with search indexes, whose searches are compared with scans, and whose files get
+     * lost.
+     */
     SEARCH,
     /** The members compare their data all the time. */
     COMPARE,
@@ -287,6 +290,7 @@ public final class SetSimulation {
     requireNone("Causality", set.diaries.problems());
     requireNone("Streams", set.watchers.problems());
     set.searches.ifPresent(client -> requireNone("SearchEqualsScan", client.problems()));
+    set.rebuilds.ifPresent(all -> requireNone("SearchRebuilds", all.problems()));
   }
 
   /**

@@ -87,6 +87,7 @@ final class SimSet {
 
   private final Optional<SeriesWrites> series;
   final Optional<Searches> searches;
+  final Optional<SearchRebuilds> rebuilds;
 
   /** A set whose members are started with these further parameters. */
   SimSet(World world, String name, SetPlan plan, Map<String, String> parameters) {
@@ -144,6 +145,7 @@ final class SimSet {
         world.settings.has(SetSimulation.Feature.SEARCH)
             ? Optional.of(new Searches(this))
             : Optional.empty();
+    this.rebuilds = searches.map(client -> new SearchRebuilds(this));
     series.ifPresent(writes -> invariants.add(new SeriesEqualsTwin(timeline, coverage)));
   }
 
@@ -190,6 +192,7 @@ final class SimSet {
     }
     series.ifPresent(SeriesWrites::begin);
     searches.ifPresent(Searches::begin);
+    rebuilds.ifPresent(SearchRebuilds::begin);
     injector.begin();
   }
 
@@ -200,6 +203,7 @@ final class SimSet {
     watchers.rest();
     series.ifPresent(SeriesWrites::rest);
     searches.ifPresent(Searches::rest);
+    rebuilds.ifPresent(SearchRebuilds::rest);
   }
 
   /** Whether one of its hosts is at that place. */

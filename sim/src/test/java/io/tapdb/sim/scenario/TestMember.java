@@ -169,6 +169,22 @@ public final class TestMember {
     host.fillStoreDisk(isFull);
   }
 
+  /** The same for its search indexes alone. */
+  void searchDiskIsFull(boolean isFull) {
+    host.fillSearchDisk(isFull);
+  }
+
+  /** Ends the process, and deletes the files of its search indexes. */
+  void loseSearchFiles() {
+    kill();
+    host.loseSearchFiles();
+  }
+
+  /** Keeps the indexer of this and later processes from its work, or lets it go on. */
+  void holdIndexer(boolean isHeld) {
+    host.holdIndexer(isHeld);
+  }
+
   /** Lets its disks sync nothing, or lets them go on. */
   public void stallDisk(boolean isStalled) {
     host.stallDisk(isStalled);
