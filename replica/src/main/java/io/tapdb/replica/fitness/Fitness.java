@@ -2,6 +2,7 @@
 package io.tapdb.replica.fitness;
 
 import io.tapdb.replica.fitness.HealingState.Step;
+import io.tapdb.replica.fitness.Role.Lead;
 import io.tapdb.replica.fitness.Situation.LogState;
 import io.tapdb.replica.fitness.Situation.Peer;
 import io.tapdb.replica.fitness.Verdict.Duty;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what a member with damaged files does, and whether an operator may recopy one. ADR 44 has
- * these rules as a table.
+ * Decides what a member with damaged files does, whether an operator may recopy one, and the {@link
+ * Role} that follows from that and from its search indexes. ADR 44 has these rules as a table.
  *
  * <p>A member that can still serve leaves in two steps. It first announces that, and goes only if
  * the answers that it gets afterwards still let the set spare it. So of two members that leave at
@@ -19,26 +20,28 @@ import java.util.Optional;
 public final class Fitness {
   private Fitness() {}
 
-  /** How willingly a member is primary. */
-  public enum Lead {
-    WILLINGLY,
-    AS_LAST_RESORT,
-    NEVER
+  /** What elections, routing and readiness make of a member. */
+  public static Role role(FileHealth files, SearchFitness.Verdict search, boolean isPrimary) {
+    boolean isImpaired = files.isStalled() || search.lastResort();
+    Lead lead =
+        switch (files.verdict().duty()) {
+          case SERVES -> isImpaired ? Lead.AS_LAST_RESORT : Lead.WILLINGLY;
+          case SERVES_AS_LAST_RESORT -> Lead.AS_LAST_RESORT;
+          case ONLY_READS, STANDS_ASIDE -> Lead.NEVER;
+        };
+    // a stuck primary is better than none, and its read error may pass
+    lead = files.isStuck() && !isPrimary ? Lead.NEVER : lead;
+    return new Role(
+        lead, lead != Lead.NEVER && !isImpaired, search.offered(), whyUnready(files, search));
   }
 
-  /**
-   * The part of a member in elections. One whose data change no more is never elected; it stays
-   * primary until a verdict knows of a successor.
-   */
-  public static Lead lead(Verdict verdict, boolean isStuck, boolean isPrimary) {
-    if (isStuck && !isPrimary) {
-      return Lead.NEVER;
+  private static String whyUnready(FileHealth files, SearchFitness.Verdict search) {
+    if (files.isStuck()) {
+      return "the data of this member cannot change; replSetHealth says why";
     }
-    return switch (verdict.duty()) {
-      case SERVES -> Lead.WILLINGLY;
-      case SERVES_AS_LAST_RESORT -> Lead.AS_LAST_RESORT;
-      case ONLY_READS, STANDS_ASIDE -> Lead.NEVER;
-    };
+    return search.ready()
+        ? ""
+        : "this member is rebuilding search indexes; replSetHealth names them";
   }
 
   /**

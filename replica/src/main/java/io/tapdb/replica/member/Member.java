@@ -16,12 +16,16 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.HeartbeatRequest;
 import io.tapdb.election.message.LogPositions;
+import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.NodeReport;
 import io.tapdb.election.message.Position;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.FileHealth;
+import io.tapdb.replica.fitness.Fitness;
 import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.Role;
 import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.ReportedLevels;
 import io.tapdb.replica.level.RequiredLevels;
@@ -157,10 +161,11 @@ public final class Member implements Membership, DataEvents {
   /** Reads the current end of the oplog, so that no decision is based on an old one. */
   private void lookAtLog() {
     LogPositions now = data.oplogPositions();
-    Event.FitnessChanged fit = data.fitness();
-    if (searchStatus().verdict().lastResort()) {
-      fit = new Event.FitnessChanged(fit.promised(), fit.canLead(), true);
-    }
+    FileHealth files = data.fileHealth();
+    Role.Lead lead = role(files).lead();
+    Event.FitnessChanged fit =
+        new Event.FitnessChanged(
+            files.promised(), lead != Role.Lead.NEVER, lead == Role.Lead.AS_LAST_RESORT);
     if (!fit.equals(fitness)) {
       fitness = fit;
       core.on(fit, nowMillis()).forEach(effects::run);
@@ -207,7 +212,7 @@ public final class Member implements Membership, DataEvents {
       // before any client sees the new state
       setup.searchWatch().review(after);
     }
-    after = after.withWithdrawn(!searchStatus().verdict().offered());
+    after = after.withWithdrawn(!role().isOffered());
     if (after.differsForClients(before)) {
       after = after.withCounter(before.counter() + 1);
     }
@@ -303,6 +308,15 @@ public final class Member implements Membership, DataEvents {
   @Override
   public SearchWatch.Status searchStatus() {
     return setup.searchWatch().status();
+  }
+
+  @Override
+  public Role role() {
+    return role(data.fileHealth());
+  }
+
+  private Role role(FileHealth files) {
+    return Fitness.role(files, searchStatus().verdict(), view.state() == MemberState.PRIMARY);
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.tapdb.election.message.NodeReport;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
 import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.Role;
 import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.ReportedLevels;
 import io.tapdb.replica.peer.StreamAcceptor;
@@ -72,6 +73,11 @@ public interface Membership {
   /** What its search indexes make this member fit for, as of the last review. */
   default SearchWatch.Status searchStatus() {
     return SearchWatch.Status.FIT;
+  }
+
+  /** The part that this member may take in its set now. */
+  default Role role() {
+    return Role.FULL;
   }
 
   /** Takes a new look at the search indexes; called several times a second. */

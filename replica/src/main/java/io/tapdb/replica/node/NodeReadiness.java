@@ -11,10 +11,6 @@ import java.util.Optional;
 public final class NodeReadiness {
   private static final String NO_USER = "this node does not have its first user yet";
 
-  /** Probes need no login, so it names no index. */
-  private static final String REBUILDING =
-      "this member is rebuilding search indexes; replSetHealth names them";
-
   private final NodeContext node;
   private final Readiness inSet = new Readiness();
 
@@ -36,7 +32,7 @@ public final class NodeReadiness {
     if (!lacksUser
         && (!member.isInSet()
             || inSet.check(member.view().core(), member.progress().own().applied()))) {
-      return member.searchStatus().verdict().ready() ? Optional.empty() : Optional.of(REBUILDING);
+      return Optional.of(member.role().whyUnready()).filter(why -> !why.isEmpty());
     }
     String unformed = member.whyUnformed();
     if (!unformed.isEmpty()) {

@@ -2,10 +2,10 @@
 package io.tapdb.replica.sync;
 
 import io.tapdb.election.config.HostPort;
-import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.FileHealth;
 import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
@@ -36,9 +36,9 @@ public interface DataPlane extends StreamAcceptor {
    */
   LogPositions oplogPositions();
 
-  /** What damage allows this member to do; it holds for the {@link #oplogPositions} read before. */
-  default Event.FitnessChanged fitness() {
-    return Event.FitnessChanged.FULL;
+  /** The state of the files; it holds for the {@link #oplogPositions} read before. */
+  default FileHealth fileHealth() {
+    return FileHealth.INTACT;
   }
 
   /** Replicates from a suitable sync source; the oplog accepts no writes of users. */

@@ -12,10 +12,12 @@ import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.FileHealth;
 import io.tapdb.replica.fitness.Fitness;
 import io.tapdb.replica.fitness.HealingState;
 import io.tapdb.replica.fitness.Repair;
 import io.tapdb.replica.fitness.ResyncSource;
+import io.tapdb.replica.fitness.Role;
 import io.tapdb.replica.fitness.Situation;
 import io.tapdb.replica.fitness.Situation.LogState;
 import io.tapdb.replica.fitness.Standing;
@@ -30,7 +32,7 @@ import java.util.function.Consumer;
 
 /**
  * Gathers what {@link Fitness} needs to know about a damaged member, and carries out its verdicts.
- * Confined to one executor, except for {@link #fitness}.
+ * Confined to one executor, except for {@link #fileHealth}.
  */
 final class Healing {
   private static final int LOG_STATE = 7310931;
@@ -48,6 +50,12 @@ final class Healing {
 
   /** How long a reader that has met damaged entries is expected to come back for them. */
   private static final long READER_NANOS = 600_000_000_000L;
+
+  /**
+   * How long a primary that read errors keep from writing waits before it offers its role to
+   * another member.
+   */
+  private static final long STALL_MILLIS = 10_000;
 
   /** Does what has been decided. */
   interface Owner {
@@ -91,13 +99,14 @@ final class Healing {
     condition.verdict(condition.isOpenedInPart() ? Verdict.UNDECIDED : Verdict.FIT);
   }
 
-  /** What this member may do in elections now. */
-  Event.FitnessChanged fitness() {
-    Fitness.Lead lead =
-        Fitness.lead(
-            condition.verdict(), condition.isStuck(), context.state() == MemberState.PRIMARY);
-    return new Event.FitnessChanged(
-        condition.promised(), lead != Fitness.Lead.NEVER, lead == Fitness.Lead.AS_LAST_RESORT);
+  /** The state of the files now. */
+  FileHealth fileHealth() {
+    List<Damage> suspects = condition.isStuck() ? data.damage().suspects() : List.of();
+    boolean isStalled =
+        !suspects.isEmpty()
+            && context.clock().millis() - suspects.getFirst().atMillis() > STALL_MILLIS;
+    return new FileHealth(
+        condition.verdict(), condition.isStuck(), isStalled, condition.promised());
   }
 
   /** Takes an operator's request for a copy. */
@@ -108,7 +117,7 @@ final class Healing {
 
   /** Decides again if that is due; called often. */
   void look() {
-    if (asking || (owner.isBusy() && !isInterruptible())) {
+    if (asking || isInDoubt() || (owner.isBusy() && !isInterruptible())) {
       return;
     }
     resync.giveUpIfLate();
@@ -120,6 +129,15 @@ final class Healing {
       }
       var unused = data.use(() -> survey(context.view()));
     }
+  }
+
+  /** Whether a read error that may pass has stopped the data, and not the damage that is known. */
+  private boolean isInDoubt() {
+    return condition.isFrozen()
+        && !resync.isAsked()
+        && !condition.isLost()
+        && !data.damage().has(Damage.Kind.STORE)
+        && (!data.damage().suspects().isEmpty() || data.standstill().canEnd());
   }
 
   /** The set may come to need a member while it copies. */
@@ -163,7 +181,7 @@ final class Healing {
 
   private Situation.Own own(CoreView view) {
     long now = context.nowNanos();
-    Standing standing = Standings.of(data, view, now);
+    Standing standing = Standings.of(data, view, Role.FULL, now);
     Oplog log = data.oplog();
     OpTime last = log.last();
     // nobody reaches the end of a busy primary before it has stepped down

@@ -7,6 +7,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.fitness.FileHealth;
 import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.StreamListener;
@@ -195,8 +196,8 @@ public final class Replication implements DataPlane {
   }
 
   @Override
-  public Event.FitnessChanged fitness() {
-    return following.healing().fitness();
+  public FileHealth fileHealth() {
+    return following.healing().fileHealth();
   }
 
   @Override

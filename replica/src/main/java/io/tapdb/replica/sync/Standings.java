@@ -13,6 +13,7 @@ import io.tapdb.replica.data.Condition;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.DamagedEntries;
 import io.tapdb.replica.data.NodeData;
+import io.tapdb.replica.fitness.Role;
 import io.tapdb.replica.fitness.Standing;
 import io.tapdb.replica.fitness.Standing.Service;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class Standings {
   private Standings() {}
 
   /** That of this member, at that time of its steady clock. */
-  public static Standing of(NodeData data, CoreView view, long nowNanos) {
+  public static Standing of(NodeData data, CoreView view, Role part, long nowNanos) {
     Oplog log = data.oplog();
     Condition condition = data.condition();
     DamagedEntries entries = data.maintenance().damagedEntries();
@@ -41,12 +42,12 @@ public final class Standings {
             log.isEmpty()
                 || condition.promised().isAfter(log.last())
                 || !view.role().state().isReadable()),
-        service(data, view.role(), nowNanos / NANOS_PER_MILLI),
+        service(data, view.role(), part, nowNanos / NANOS_PER_MILLI),
         condition.verdict().announces(),
         condition.odd());
   }
 
-  private static Service service(NodeData data, CoreView.Role role, long nowMillis) {
+  private static Service service(NodeData data, CoreView.Role role, Role part, long nowMillis) {
     if (data.condition().isStuck()) {
       return Service.STUCK;
     }
@@ -57,9 +58,7 @@ public final class Standings {
       return Service.NONE;
     }
     boolean isFrozen = role.frozenUntil() > 0 && role.frozenUntil() > nowMillis;
-    return isReadable && !isFrozen && !data.condition().verdict().isAside()
-        ? Service.FULL
-        : Service.ACKNOWLEDGES;
+    return isReadable && !isFrozen && part.canSucceed() ? Service.FULL : Service.ACKNOWLEDGES;
   }
 
   /** Adds the fields of a standing; all that 0.8.0 reads keep their meaning. */

@@ -114,6 +114,39 @@ class FitnessTest {
     assertThat(permission.refusal()).contains(refusal == null ? "" : refusal);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # duty                | member                | lead           | canSucceed | ready
+          SERVES                | fit                   | WILLINGLY      | true       | true
+          SERVES                | rebuilding            | AS_LAST_RESORT | false      | false
+          SERVES                | stuck primary stalled | AS_LAST_RESORT | false      | false
+          SERVES                | stuck                 | NEVER          | false      | false
+          SERVES                | stuck primary         | WILLINGLY      | true       | false
+          SERVES_AS_LAST_RESORT | fit                   | AS_LAST_RESORT | true       | true
+          ONLY_READS            | stuck primary         | NEVER          | false      | false
+          STANDS_ASIDE          | rebuilding            | NEVER          | false      | false
+          """)
+  void theRoleFollowsTheTable(
+      Verdict.Duty duty, String member, Role.Lead lead, boolean canSucceed, boolean ready) {
+    Role role =
+        Fitness.role(
+            new FileHealth(
+                Verdict.staying(duty, HealingState.NONE),
+                member.contains("stuck"),
+                member.contains("stalled"),
+                OpTime.NULL),
+            member.contains("rebuilding")
+                ? new SearchFitness.Verdict(true, false, false, "it rebuilds")
+                : SearchFitness.Verdict.FIT,
+            member.contains("primary"));
+    assertThat(role.lead()).isEqualTo(lead);
+    assertThat(role.canSucceed()).isEqualTo(canSucceed);
+    assertThat(role.whyUnready().isEmpty()).isEqualTo(ready);
+  }
+
   private static OpTime at(long seconds) {
     return new OpTime(seconds << 32, 1);
   }

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.engine.searchindex.IndexGap;
+import io.tapdb.replica.data.Damage;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,27 @@ class SearchRebuildTest {
     return member.ok("admin", "{replSetHealth: 1}").get("problems").doc().documents().stream()
         .map(each -> each.get("problem").string() + ": " + each.get("text").string())
         .toList();
+  }
+
+  @Test
+  void aDamagedPrimaryDoesNotLeaveTheSetToMembersThatCannotSearch() {
+    try (TestSet set = indexed(3, "priority: 0")) {
+      TestMember damaged = set.primary();
+      TestMember successor = set.member(damaged.equals(set.member(0)) ? 1 : 0);
+      rebuildSlowly(successor);
+      set.advance(5000);
+      damaged.node().data().damage().found(Damage.Kind.STORE, "1.sst", Damage.Notice.SCRUB, "bit");
+      set.advance(20_000);
+      assertThat(damaged.isWritable()).isTrue();
+      assertThat(search(damaged, "primary")).isEqualTo(OK);
+
+      damaged.holdIndexer(true);
+      successor.holdIndexer(false);
+      set.until(() -> damaged.node().data().condition().healings().get() == 1, 30_000);
+      set.until(() -> damaged.state() == MemberState.SECONDARY, 30_000);
+      assertThat(damaged.node().isReady()).isFalse();
+      assertThat(search(set.primary(), "primary")).isEqualTo(OK);
+    }
   }
 
   @ParameterizedTest

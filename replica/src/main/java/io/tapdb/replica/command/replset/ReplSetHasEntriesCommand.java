@@ -61,7 +61,8 @@ public final class ReplSetHasEntriesCommand extends Command {
       FitnessFindings.write(
           FitnessFindings.own(node.member(), data.damage(), node.healing()), reply);
       invocation.reply(
-          Standings.write(Standings.of(data, view.core(), node.clock().nanos()), reply));
+          Standings.write(
+              Standings.of(data, view.core(), node.member().role(), node.clock().nanos()), reply));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
