@@ -23,7 +23,10 @@ final class FewerRowsFirst implements RewriteRule {
           case Sample sample -> !readsRandomValue(first, meter);
           default -> second instanceof Limit || second instanceof Skip;
         };
-    return passes ? List.of(second, first) : null;
+    if (!passes) {
+      return null;
+    }
+    return List.of(second instanceof Sort sort ? sort.early() : second, first);
   }
 
   private static boolean readsRandomValue(Stage stage, WorkMeter meter) {

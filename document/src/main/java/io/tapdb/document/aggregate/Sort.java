@@ -31,6 +31,11 @@ record Sort(SortPattern pattern, long limit) implements Stage {
     return new Sort(pattern, limit == 0 ? count : Math.min(limit, count));
   }
 
+  /** The same sort after it has moved before another stage. */
+  Sort early() {
+    return new Sort(pattern.early(), limit);
+  }
+
   boolean hasPattern(SortPattern other) {
     return Value.of(pattern.describe()).sameBytes(Value.of(other.describe()));
   }

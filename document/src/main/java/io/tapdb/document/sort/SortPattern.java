@@ -45,12 +45,16 @@ public final class SortPattern {
   /** Adds computed fields to a document before its key is taken; null if there are none. */
   private final UnaryOperator<Doc> computed;
 
+  private final boolean early;
+
   private SortPattern(List<Part> parts, Collation collation) {
-    this(parts, collation, null);
+    this(parts, collation, null, false);
   }
 
-  private SortPattern(List<Part> parts, Collation collation, UnaryOperator<Doc> computed) {
+  private SortPattern(
+      List<Part> parts, Collation collation, UnaryOperator<Doc> computed, boolean early) {
     this.computed = computed;
+    this.early = early;
     this.collation = collation;
     this.parts = List.copyOf(parts);
     List<FieldPath> paths = new ArrayList<>(parts.size());
@@ -104,6 +108,15 @@ public final class SortPattern {
     return pattern.isEmpty() ? new SortPattern(List.of(), collation) : parse(pattern, collation);
   }
 
+  /** The same pattern for a sort that runs before stages behind which it was written. */
+  public SortPattern early() {
+    return new SortPattern(parts, collation, computed, true);
+  }
+
+  public boolean isEarly() {
+    return early;
+  }
+
   private static Part byField(String name, boolean descending) {
     return new Part(QueryPaths.parse(name), descending, null);
   }
@@ -148,7 +161,7 @@ public final class SortPattern {
 
   /** The order that documents would have after a change. */
   public SortPattern after(UnaryOperator<Doc> change) {
-    return new SortPattern(parts, collation, change);
+    return new SortPattern(parts, collation, change, early);
   }
 
   /** Whether it was made by {@link #after}. */
