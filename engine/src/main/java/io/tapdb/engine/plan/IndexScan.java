@@ -98,6 +98,22 @@ public final class IndexScan implements PlanNode {
     return distinct;
   }
 
+  /** Whether it leaves out keys within its bounds. */
+  boolean testsKeys() {
+    return filter != null;
+  }
+
+  /** Equal keys are in the order of their records, and no update changes an {@code _id}. */
+  @Override
+  public boolean keepsPlaces() {
+    for (int i = 0; i < index.fields().size(); i++) {
+      if (!bounds.isConstant(i) && !index.fields().get(i).path().text().equals("_id")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   public IndexBounds bounds() {
     return bounds;
   }

@@ -48,6 +48,20 @@ public interface PlanNode {
     return List.of(this);
   }
 
+  /** Which of the {@link #alternatives} runs. */
+  default PlanNode running() {
+    return this;
+  }
+
+  /**
+   * Whether a document stays at its place among the rows, however it is updated. The step then
+   * meets it once, also if it continues in a newer snapshot.
+   */
+  default boolean keepsPlaces() {
+    List<PlanNode> inputs = inputs();
+    return inputs.isEmpty() || (inputs.size() == 1 && inputs.getFirst().keepsPlaces());
+  }
+
   /** Opens the step for execution. */
   Stage open(Reader reader);
 

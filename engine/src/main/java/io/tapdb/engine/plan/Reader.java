@@ -12,6 +12,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SeriesCursor;
+import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import java.util.function.Supplier;
 
@@ -21,7 +22,8 @@ import java.util.function.Supplier;
  * scan keeps neither memory nor old files in use.
  *
  * <p>A stage remembers the number of the snapshot at which it opened its cursors; when that has
- * changed, it opens them again after its last position.
+ * changed, it opens them again after its last position. Updates may have moved documents across
+ * that position, which a {@link MoveWatch} sees.
  */
 public class Reader implements AutoCloseable {
   public static final int CHECK_EVERY = 128;
@@ -37,6 +39,10 @@ public class Reader implements AutoCloseable {
   private final boolean pinned;
   private Operation operation = Operation.UNSTOPPABLE;
   private ReadView view;
+
+  /** The newest snapshot while the watch stays with an earlier one; otherwise null. */
+  private ReadView ahead;
+
   private CollectionEntry present;
   private int number;
   private long keptUntil;
@@ -44,6 +50,9 @@ public class Reader implements AutoCloseable {
   private long alarmAt;
   private Runnable alarm;
   private QueryMemory memory;
+
+  /** Null unless documents can move among the keys that the plan reads. */
+  private MoveWatch watch;
 
   /** The plan and its open cursors. */
   private QueryMemory.Part own;
@@ -95,6 +104,31 @@ public class Reader implements AutoCloseable {
   public long records() {
     number();
     return view.snapshot().totals(collection.recordTable()).records();
+  }
+
+  /** No record that exists now has a larger id. */
+  long lastRecordId() {
+    number();
+    return view.snapshot().lastRecordId(collection.recordTable());
+  }
+
+  /** Whether it reads everything from one snapshot. */
+  public boolean isPinned() {
+    return pinned;
+  }
+
+  /** Lets a watch see each change of the snapshot, in place of an earlier one. */
+  void watch(MoveWatch next) {
+    endWatch();
+    watch = next;
+  }
+
+  /** Called when a plan is given up, whose keys no longer matter. */
+  public void endWatch() {
+    if (watch != null) {
+      watch.release();
+      watch = null;
+    }
   }
 
   /** The number of keys, or documents of a collection scan, that have been examined. */
@@ -167,19 +201,31 @@ public class Reader implements AutoCloseable {
     keptUntil = examined;
   }
 
+  /** Does a piece of work without a change of the snapshot. */
+  public void inOneSnapshot(Runnable work) {
+    long before = keptUntil;
+    keptUntil = Long.MAX_VALUE;
+    try {
+      work.run();
+    } finally {
+      keptUntil = before;
+    }
+  }
+
   /** Must be called for each row that is examined. */
   public void tick() {
     if (++rows == alarmAt) {
       alarm.run();
     }
     if (rows % CHECK_EVERY == 0) {
+      secure();
       operation.checkForInterrupt();
       if (!pinned
           && rows >= keptUntil
           && view != null
           && view.snapshot().isOutdated()
           && !view.snapshot().isMemoryOnly()) {
-        detach();
+        attach();
       }
     }
   }
@@ -187,7 +233,22 @@ public class Reader implements AutoCloseable {
   /** The document of a record, or null. */
   public Doc document(long recordId) {
     number();
-    byte[] record = view.snapshot().record(collection.recordTable(), recordId);
+    return documentIn(view, recordId);
+  }
+
+  /** Whether it reads an earlier state than it could, since documents have moved. */
+  boolean isBehind() {
+    number();
+    return ahead != null;
+  }
+
+  /** A {@link #document} of the newest state, while it {@link #isBehind}. */
+  Doc newestDocument(long recordId) {
+    return documentIn(ahead, recordId);
+  }
+
+  private Doc documentIn(ReadView state, long recordId) {
+    byte[] record = state.snapshot().record(collection.recordTable(), recordId);
     return record == null ? null : new Doc(record);
   }
 
@@ -233,11 +294,19 @@ public class Reader implements AutoCloseable {
   /** Closes the snapshot; cursors have been closed or will not be used again. */
   public void detach() {
     if (view != null && !pinned) {
-      view.close();
-      view = null;
+      secure();
+      closeAhead();
+      closeView();
     }
   }
 
+  private void secure() {
+    if (watch != null && view != null) {
+      watch.secure(view.snapshot());
+    }
+  }
+
+  /** Moves on to the newest snapshot, unless the watch stays with an earlier one. */
   private void attach() {
     ReadView next = views.get();
     CollectionEntry latest = next.catalog().find(collection.uuid());
@@ -247,9 +316,39 @@ public class Reader implements AutoCloseable {
           ErrorCode.QUERY_PLAN_KILLED,
           "collection dropped: the collection " + collection.namespace() + " was read from");
     }
-    view = next;
     present = latest;
+    closeAhead();
+    boolean moved = watch != null && watch.hasMoves(next.snapshot());
+    if (moved && watch.mayStay() && keepsState(next)) {
+      ahead = next;
+      return;
+    }
+    if (watch != null) {
+      watch.follow(next.timestamp(), moved);
+    }
+    replaceView(next);
+  }
+
+  /** False if it has left its state, and the history no longer has it. */
+  private boolean keepsState(ReadView newest) {
+    Snapshot held = watch.reopen(newest.snapshot(), view != null);
+    if (held != null) {
+      replaceView(new ReadView(held, newest.catalog()));
+    }
+    return view != null;
+  }
+
+  private void replaceView(ReadView next) {
+    closeView();
+    view = next;
     number++;
+  }
+
+  private void closeAhead() {
+    if (ahead != null) {
+      ahead.close();
+      ahead = null;
+    }
   }
 
   /** Whether a document in the current snapshot may have several keys in the index. */
@@ -300,6 +399,8 @@ public class Reader implements AutoCloseable {
 
   @Override
   public final void close() {
+    endWatch();
+    closeAhead();
     if (own != null) {
       own.close();
     }

@@ -83,6 +83,11 @@ public record SeriesScan(SeriesFilter filter, Fields fields, Order order, IndexE
   }
 
   @Override
+  public boolean keepsPlaces() {
+    return false;
+  }
+
+  @Override
   public SeriesStage open(Reader reader) {
     return new SeriesStage(this, reader);
   }

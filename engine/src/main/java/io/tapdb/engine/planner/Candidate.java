@@ -22,45 +22,62 @@ import java.util.function.UnaryOperator;
  * @param rows the part that finds the matching documents, which can be tried for a short time
  * @param sort puts a sort on top of that; null if the rows need none
  * @param fetchesLate whether the documents are read only after sort and skip
+ * @param guard adds to the rows what they need outside a trial
  */
 public record Candidate(
-    String name, PlanNode rows, UnaryOperator<PlanNode> sort, boolean fetchesLate, Window window) {
+    String name,
+    PlanNode rows,
+    UnaryOperator<PlanNode> sort,
+    boolean fetchesLate,
+    Window window,
+    MoveGuard guard) {
   /** The whole plan over a way of access. */
-  static Candidate of(Access access, QuerySpec spec, SortMemory memory) {
+  static Candidate of(Access access, QuerySpec spec, SortMemory memory, MoveGuard guard) {
     PlanNode rows =
         MatchMetadata.over(access.rows(), spec.needed().metadata(), spec.filter(), spec.sort());
     PlanNode keys = rows instanceof Fetch fetch ? fetch.withoutNeedless() : rows;
     Window window = spec.window();
     if (access.ordered()) {
-      return new Candidate(access.name(), keys, null, keys != rows, window);
+      return new Candidate(access.name(), keys, null, keys != rows, window, guard);
     }
     Function<PlanNode, SortRows> sort =
         input -> new SortRows(input, spec.sort(), spec.wanted(), memory);
     KeyOrder byKeys =
         keys != rows && !window.isAll() ? KeyOrder.of(keys, spec.sort(), spec.collation()) : null;
     return byKeys == null
-        ? new Candidate(access.name(), rows, sort::apply, false, window)
+        ? new Candidate(access.name(), rows, sort::apply, false, window, guard)
         : new Candidate(
             access.name(),
             keys,
             input -> new SortKeys(sort.apply(input), byKeys, spec.filter()),
             true,
-            window);
+            window,
+            guard);
   }
 
   /** The same plan for all of its rows. */
   Candidate withoutWindow() {
-    return new Candidate(name, rows, sort, fetchesLate, Window.ALL);
+    return new Candidate(name, rows, sort, fetchesLate, Window.ALL, guard);
   }
 
   /** All steps. */
   public PlanNode root() {
-    return window.over(inOrder(rows), fetchesLate);
+    return window.over(inOrder(guardedRows()), fetchesLate);
+  }
+
+  /** Its {@link #rows} as the query runs them. */
+  PlanNode guardedRows() {
+    return guard.rowsOf(this);
   }
 
   /** Some of its rows in the order of the query. */
   PlanNode inOrder(PlanNode some) {
-    return sort == null ? some : sort.apply(some);
+    if (sort == null) {
+      return guard.around(some, this);
+    }
+    return fetchesLate
+        ? guard.aroundSortOfKeys(sort.apply(some), this)
+        : sort.apply(guard.around(some, this));
   }
 
   /** Whether it returns rows without waiting for a sort. */

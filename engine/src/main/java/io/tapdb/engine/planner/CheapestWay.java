@@ -83,6 +83,16 @@ final class CheapestWay implements PlanNode {
   }
 
   @Override
+  public PlanNode running() {
+    return opened == null ? chosen() : opened;
+  }
+
+  @Override
+  public boolean keepsPlaces() {
+    return false;
+  }
+
+  @Override
   public String stage() {
     return chosen().stage();
   }

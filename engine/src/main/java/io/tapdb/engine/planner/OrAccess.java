@@ -247,7 +247,7 @@ final class OrAccess {
     List<Candidate> rivals = new ArrayList<>();
     for (Access way : ways) {
       PlanNode rows = step.apply(way);
-      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window));
+      rivals.add(new Candidate(way.name(), rows, null, rows != way.rows(), window, MoveGuard.NONE));
     }
     return rivals.size() == 1
         ? rivals.getFirst().rows()

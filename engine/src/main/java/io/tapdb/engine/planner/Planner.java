@@ -45,6 +45,7 @@ public final class Planner {
   private final Hint hint;
   private final AllowedIndexes allowed;
   private final AccessPaths paths;
+  private final MoveGuard guard;
 
   /**
    * Creates the planner.
@@ -64,6 +65,10 @@ public final class Planner {
     this.collection = reader.collection();
     WorkMeter meter = reader.operation().meter();
     this.spec = given.withFilter(NormalForm.of(given.filter(), meter));
+    this.guard =
+        reader.isPinned()
+            ? MoveGuard.NONE
+            : new MoveGuard(spec, given.filter(), collection.isTimeSeries(), false);
     this.memory = memory;
     this.options = options;
     this.allowed = allowed;
@@ -87,7 +92,9 @@ public final class Planner {
    */
   public List<Candidate> candidates(boolean repeated) {
     List<Candidate> candidates = new ArrayList<>();
-    ways(repeated).forEach(way -> candidates.add(candidate(way)));
+    List<Access> ways = ways(repeated);
+    MoveGuard shared = guard.among(ways);
+    ways.forEach(way -> candidates.add(Candidate.of(way, spec, memory, shared)));
     return candidates;
   }
 
@@ -299,6 +306,6 @@ public final class Planner {
 
   /** The whole plan over a way of access: with sort, skip and limit. */
   public Candidate candidate(Access access) {
-    return Candidate.of(access, spec, memory);
+    return Candidate.of(access, spec, memory, guard);
   }
 }

@@ -31,6 +31,10 @@ final class WatchedPlan implements PlanNode {
   private final PlanTrial trial;
   private final boolean sorted;
   private Candidate current;
+
+  /** The rows of the current plan as they run, and the same in the order of the query. */
+  private PlanNode rows;
+
   private PlanNode inOrder;
 
   /** The waste at which it is doubted next. */
@@ -47,7 +51,8 @@ final class WatchedPlan implements PlanNode {
   WatchedPlan(
       Candidate first, long tolerated, boolean untried, boolean sorted, PlanSelection selection) {
     this.current = first;
-    this.inOrder = first.inOrder(first.rows());
+    this.rows = first.guardedRows();
+    this.inOrder = first.inOrder(rows);
     this.tolerated = tolerated;
     this.untried = untried;
     this.sorted = sorted;
@@ -108,7 +113,7 @@ final class WatchedPlan implements PlanNode {
         return;
       }
       long spent = reader.examined() - examinedBefore;
-      long found = input().returnedBy(current.rows());
+      long found = input().returnedBy(rows);
       long waste = spent - trial.neededOf(current, found, input().docsExamined());
       // a trial gets a multiple of what was spent, and a scan needs one step more than its records
       long enoughForScan = reader.records() / PlanTrial.GROWTH + 1;
@@ -242,10 +247,11 @@ final class WatchedPlan implements PlanNode {
       earlierKeys = 0;
       earlierDocuments = 0;
       input().close();
+      reader.endWatch();
       examinedBefore = reader.examined();
       // until the new plan is past the returned rows, no row may appear that belongs before them
       reader.keepSnapshotUntil(sorted && stats.advanced > 0 ? Long.MAX_VALUE : 0);
-      PlanNode rows = current.rows();
+      rows = current.guardedRows();
       inOrder = current.inOrder(stats.advanced == 0 ? rows : new NotReturned(rows, returned));
       inputs().set(0, inOrder.open(reader));
     }

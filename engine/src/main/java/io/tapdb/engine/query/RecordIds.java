@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.document.QueryMemory;
 import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
-import io.tapdb.engine.plan.RecordIdSet;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
 import java.util.Arrays;
@@ -46,6 +44,7 @@ public final class RecordIds implements AutoCloseable {
     if (plan instanceof CollectionScan) {
       ids.scan = plan.open(reader);
     } else if (!ids.collect(plan)) {
+      reader.endWatch();
       ids.scan = new CollectionScan(reader.collection(), query.filter(), false).open(reader);
       ids.count = 0;
     }
@@ -54,14 +53,8 @@ public final class RecordIds implements AutoCloseable {
 
   private boolean collect(PlanNode plan) {
     Row row = new Row();
-    try (Stage stage = plan.open(reader);
-        QueryMemory.Part memory = reader.memory().part("the records of a write")) {
-      // another write may move a measurement ahead of the scan
-      RecordIdSet seen = reader.collection().isTimeSeries() ? new RecordIdSet(memory) : null;
+    try (Stage stage = plan.open(reader)) {
       while (SearchExample.next(query, stage, row, reader.operation())) {
-        if (seen != null && !seen.add(row.recordId)) {
-          continue;
-        }
         if (count == MAX_COLLECTED) {
           return false;
         }

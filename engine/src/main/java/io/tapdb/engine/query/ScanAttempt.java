@@ -4,10 +4,12 @@ package io.tapdb.engine.query;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.plan.CoveredProjection;
+import io.tapdb.engine.plan.EachOnce;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.IdLookup;
 import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.LimitRows;
+import io.tapdb.engine.plan.NewestVersions;
 import io.tapdb.engine.plan.NoRows;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.ProjectRows;
@@ -23,7 +25,7 @@ import java.util.Set;
 final class ScanAttempt {
   static final int MAX_RESULT_BYTES = 256 << 10;
 
-  /** They keep no rows, so they never spill. */
+  /** They keep no documents, so they never spill. */
   private static final Set<Class<?>> STREAMING =
       Set.of(
           IndexScan.class,
@@ -31,6 +33,8 @@ final class ScanAttempt {
           IdLookup.class,
           NoRows.class,
           Fetch.class,
+          EachOnce.class,
+          NewestVersions.class,
           SkipRows.class,
           LimitRows.class,
           ProjectRows.class,

@@ -65,6 +65,11 @@ record NearScan(FieldBounds bounds, int field, NearQuery query, Filter filter, l
   }
 
   @Override
+  public boolean keepsPlaces() {
+    return false;
+  }
+
+  @Override
   public Stage open(Reader reader) {
     return new NearestFirst(this, reader);
   }

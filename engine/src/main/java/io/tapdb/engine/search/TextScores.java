@@ -10,15 +10,20 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.text.TextSearch;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Reader;
+import io.tapdb.engine.plan.RecordIdSet;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.Stage;
+import java.util.Arrays;
 import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.function.LongSupplier;
 
 /**
  * Returns the documents that have any of the terms, each with its score.
  *
- * <p>The scores in the keys of all terms are added up before the first document is read. If the
- * sums would take too much memory, or the data has changed since, a document is scored by its text.
+ * <p>The scores in the keys of all terms are added up in one snapshot, before the first document is
+ * read. If the sums would take too much memory, only the records are collected. Then, or if the
+ * data has changed since, a document is scored by its text.
  *
  * @param bounds those of the fields before and after the text
  * @param termAt the position of the term in a key; its score follows it
@@ -46,6 +51,11 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
   }
 
   @Override
+  public boolean keepsPlaces() {
+    return true;
+  }
+
+  @Override
   public Stage open(Reader reader) {
     return new Scoring(this, reader);
   }
@@ -53,10 +63,11 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
   private static final class Scoring extends Stage {
     private final TextScores node;
     private final Reader reader;
-    private boolean begun;
     private ScoreSums sums;
-    private long[] recordIds;
-    private int at;
+
+    /** Gives the records with any of the terms, and then 0; null until they are found. */
+    private LongSupplier records;
+
     private long summedAt;
 
     Scoring(TextScores node, Reader reader) {
@@ -67,9 +78,8 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
 
     @Override
     protected boolean advance(Row row) {
-      if (!begun) {
-        begun = true;
-        sum(row);
+      if (records == null) {
+        reader.inOneSnapshot(() -> sum(row));
       }
       while (nextRecord(row)) {
         stats.docsExamined++;
@@ -100,12 +110,23 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
         }
         if (!fits) {
           memory(reader).resize(0);
+          collect(row);
           return;
         }
       }
       sums = all;
-      recordIds = all.recordIds();
+      long[] recordIds = all.recordIds();
+      PrimitiveIterator.OfLong each = Arrays.stream(recordIds).iterator();
+      records = () -> each.hasNext() ? each.nextLong() : 0;
       memory(reader).resize(all.heldBytes() + (long) Long.BYTES * recordIds.length);
+    }
+
+    private void collect(Row row) {
+      RecordIdSet all = new RecordIdSet(memory(reader));
+      while (input().next(row)) {
+        all.add(row.recordId);
+      }
+      records = all.ascending();
     }
 
     /** NaN if the key cannot be read. */
@@ -121,14 +142,11 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
     }
 
     private boolean nextRecord(Row row) {
-      if (sums == null) {
-        return input().next(row);
-      }
-      if (at == recordIds.length) {
+      row.recordId = records.getAsLong();
+      if (row.recordId == 0) {
         return false;
       }
       reader.tick();
-      row.recordId = recordIds[at++];
       return true;
     }
 

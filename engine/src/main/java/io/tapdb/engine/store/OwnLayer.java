@@ -48,6 +48,11 @@ public final class OwnLayer implements Layer {
         .toList();
   }
 
+  /** The largest record id that the transaction has written to in a table; 0 for none. */
+  long lastRecord(int table) {
+    return tables.containsKey(table) ? Tables.recordId(tables.get(table).lastKey()) : 0;
+  }
+
   /** The tables with entries. */
   public Set<Integer> tables() {
     return tables.keySet();

@@ -305,9 +305,26 @@ public final class Snapshot implements AutoCloseable {
                 && Long.compareUnsigned(changed, timestamp) <= 0));
   }
 
+  /** False if it is certain that a table has had no {@link Moves} between a timestamp and here. */
+  public boolean mayHaveMoves(int table, long since) {
+    return (own != null && own.tables().contains(table))
+        || (since != timestamp && store.moves().hasAnyAfter(table, since));
+  }
+
+  /** Keeps this state for {@link #reopen}; null if it is a transaction's, or has left history. */
+  public HistoryHold hold() {
+    return own == null ? store.holdAt(timestamp) : null;
+  }
+
+  /** The state of this store that a hold keeps, to be closed; null if it is gone all the same. */
+  public Snapshot reopen(HistoryHold hold) {
+    return store.openAt(hold.timestamp());
+  }
+
   /** The largest record id of a collection that a scan may meet. */
   public long lastRecordId(int recordTable) {
-    return own == null ? totals(recordTable).lastRecordId() : Long.MAX_VALUE;
+    long committed = totals(recordTable).lastRecordId();
+    return own == null ? committed : Math.max(committed, own.lastRecord(recordTable));
   }
 
   /**

@@ -31,6 +31,7 @@ public final class VersionStore implements AutoCloseable {
   private final StoreRoom room;
   private final History history;
   private final Counters counters = new Counters();
+  private final Moves moves = new Moves();
   private final AgeMarks ages = new AgeMarks(this, counters);
   private final AtomicInteger views = new AtomicInteger();
   private final SealedLayers sealed = new SealedLayers();
@@ -90,6 +91,10 @@ public final class VersionStore implements AutoCloseable {
 
   RecordCache cache() {
     return cache;
+  }
+
+  Moves moves() {
+    return moves;
   }
 
   public AgeMarks ages() {
@@ -287,6 +292,11 @@ public final class VersionStore implements AutoCloseable {
   public void count(int recordTable, long records, long bytes, long recordId, int operation) {
     counters.add(recordTable, records, bytes, recordId, lastPut.timestamp(), operation);
     active.noteCounted(recordTable);
+  }
+
+  /** Notes that the last entry put is one of the {@link Moves} in a table. */
+  public void noteMove(int table) {
+    moves.note(table, lastPut.timestamp());
   }
 
   /** Marks tables as dropped by the last entry put; they are deleted after its flush. */

@@ -84,11 +84,23 @@ final class Applier {
     store.ages().written(table, write.recordId(), write.born(opTime), opTime);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
     putKeys(write, opTime);
+    if (write.before() != null && write.after() != null) {
+      noteMoves(write);
+    }
     if (write.isExpired()) {
       LinkRows.noteExpired(store, write.collection(), write.recordId(), opTime);
     }
     if (write.collection().namespace().isAdminSystem()) {
       lastSystemWrite = opTime.timestamp();
+    }
+  }
+
+  private void noteMoves(DocumentWrite update) {
+    store.noteMove(update.collection().recordTable());
+    for (KeyChange key : update.keys()) {
+      if (key.value() == null) {
+        store.noteMove(key.table());
+      }
     }
   }
 
@@ -182,6 +194,8 @@ final class Applier {
     CollectionEntry now = bits == 0 ? null : catalogs.newest().find(uuid);
     if (now != null && (now.indexes().get(index).multikey() & bits) != bits) {
       put(CatalogUpdate.multikey(catalogs.newest(), now, index, bits, opTime.timestamp()), opTime);
+      // a document that a scan has passed can now get further keys, and keep the one that it had
+      store.noteMove(now.indexes().get(index).table());
     }
   }
 
