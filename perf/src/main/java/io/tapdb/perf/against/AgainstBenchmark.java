@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "against",
-    description = "Compares this build with another one: YCSB, a query, inserts, failover, copies.",
+    description = "Compares this build with another one: YCSB, queries, inserts, failover, copies.",
     mixinStandardHelpOptions = true)
 public final class AgainstBenchmark implements Callable<Integer> {
   private static final String THIS = "this";
@@ -46,6 +46,12 @@ public final class AgainstBenchmark implements Callable<Integer> {
 
   /** This build verifies its copies, and earlier releases do not. */
   private static final double MIN_SPEED_OF_COPIES = 0.85;
+
+  /** This build remembers the records of a cursor, and releases before 0.9.0 do not. */
+  private static final double MIN_SPEED_OF_BATCHES = 0.9;
+
+  /** With more threads, a turn would be too short for cursors of many batches. */
+  private static final int CURSOR_THREADS = 2;
 
   @Option(names = "--launcher", required = true, description = "the other build's tapdb")
   private Path launcher;
@@ -101,6 +107,8 @@ public final class AgainstBenchmark implements Callable<Integer> {
     YCSB,
     /** A user's newest ten orders, on one node of each build. */
     NEWEST,
+    /** Cursors of one batch and of many over an index, on one node of each build. */
+    CURSORS,
     /** Inserts with {@code w: majority} into a set of three. */
     INSERTS,
     /** The time without acknowledged writes when the primary is killed. */
@@ -135,6 +143,9 @@ public final class AgainstBenchmark implements Callable<Integer> {
     }
     if (parts.contains(Part.NEWEST)) {
       onNodes(this::newest);
+    }
+    if (parts.contains(Part.CURSORS)) {
+      onNodes(this::cursors);
     }
     if (parts.contains(Part.INSERTS)) {
       onSets(this::inserts);
@@ -191,6 +202,19 @@ public final class AgainstBenchmark implements Callable<Integer> {
           "a user's newest 10, " + each + " threads",
           new Side(() -> ours.rate(each, seconds), thisNode::cpuTime),
           new Side(() -> theirs.rate(each, seconds), otherNode::cpuTime));
+    }
+  }
+
+  private void cursors(NodeUnderTest thisNode, NodeUnderTest otherNode)
+      throws IOException, InterruptedException {
+    IndexCursors ours = new IndexCursors(thisNode.client());
+    IndexCursors theirs = new IndexCursors(otherNode.client());
+    for (IndexCursors.Kind kind : IndexCursors.Kind.values()) {
+      boolean isOneBatch = kind == IndexCursors.Kind.ONE_BATCH;
+      Side one = new Side(() -> ours.rate(kind, CURSOR_THREADS, seconds), thisNode::cpuTime);
+      Side other = new Side(() -> theirs.rate(kind, CURSOR_THREADS, seconds), otherNode::cpuTime);
+      warm(isOneBatch ? warmUp : warmUp / 5, one.rate(), other.rate());
+      compareRates(kind.title, one, other, isOneBatch ? 1 - noise : MIN_SPEED_OF_BATCHES);
     }
   }
 
@@ -275,11 +299,16 @@ public final class AgainstBenchmark implements Callable<Integer> {
 
   private void compareRates(String name, Side ours, Side theirs)
       throws IOException, InterruptedException {
+    compareRates(name, ours, theirs, 1 - noise);
+  }
+
+  private void compareRates(String name, Side ours, Side theirs, double min)
+      throws IOException, InterruptedException {
     Alternation perCpu = new Alternation();
     Alternation rates =
         both(metered(THIS, ours, perCpu), metered(OTHER, theirs, perCpu)).run(pairs);
-    judge(name, rates, "/s", rates.ratio(THIS, OTHER));
-    judge(name + ", by CPU time", perCpu, "/s", perCpu.ratio(THIS, OTHER));
+    judge(name, rates, "/s", rates.ratio(THIS, OTHER), min);
+    judge(name + ", by CPU time", perCpu, "/s", perCpu.ratio(THIS, OTHER), min);
   }
 
   /**
