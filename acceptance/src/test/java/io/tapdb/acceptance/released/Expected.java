@@ -31,7 +31,8 @@ import org.bson.codecs.BsonDocumentCodec;
 
 /**
  * The file {@code expected.json} next to others' archives, with a check for each of its keys. A
- * check whose key the file lacks does nothing.
+ * check whose key the file lacks does nothing. A file that {@link #namesMoments} has most of its
+ * checks in {@link ExpectedMoments}, {@link ExpectedRecords} and {@link ExpectedBackups}.
  */
 final class Expected {
   private static final Set<String> CHECKED =
@@ -64,6 +65,27 @@ final class Expected {
 
   Expected(Path directory) throws IOException {
     all = BsonDocument.parse(Files.readString(directory.resolve("expected.json")));
+  }
+
+  /** Whether it has the form of 0.8.0 and later, with all that differs by moment under its name. */
+  boolean namesMoments() {
+    return all.isDocument("moments");
+  }
+
+  Set<String> keys() {
+    return all.keySet();
+  }
+
+  BsonValue value(String key) {
+    return all.get(key);
+  }
+
+  BsonDocument document(String key) {
+    return all.getDocument(key);
+  }
+
+  BsonArray array(String key) {
+    return all.getArray(key);
   }
 
   /** The keys that have no check of their own, and so must be inventories. */
@@ -286,13 +308,14 @@ final class Expected {
 
   /** Enables the links that a restore has left disabled. */
   void startLinks(TapClient primary) {
-    for (BsonDocument link : list("links")) {
-      String target = text(link, "target");
-      assertThat(reported(primary, target))
-          .isNotEmpty()
-          .allMatch(each -> text(each, "state").equals("DISABLED"));
-      run(primary, "admin", new BsonDocument("startReplication", new BsonString(target)));
-    }
+    list("links").forEach(link -> startLink(primary, text(link, "target")));
+  }
+
+  static void startLink(TapClient primary, String target) {
+    assertThat(reported(primary, target))
+        .isNotEmpty()
+        .allMatch(each -> text(each, "state").equals("DISABLED"));
+    run(primary, "admin", new BsonDocument("startReplication", new BsonString(target)));
   }
 
   void checkLinks(TapClient primary) {
@@ -335,7 +358,8 @@ final class Expected {
       String target = text(job.getDocument("run"), "cloneCollection");
       primary.database(database(target)).collection(collection(target)).deleteMany(new Document());
       run(primary, "admin", new BsonDocument("runJob", job.get("_id")));
-      assertThat(count(primary, target)).isPositive().isEqualTo(count(primary, origin));
+      Document query = plain(job.getDocument("run").getDocument("query", new BsonDocument()));
+      assertThat(count(primary, target)).isPositive().isEqualTo(count(primary, origin, query));
     }
   }
 
@@ -370,7 +394,7 @@ final class Expected {
     }
   }
 
-  private static void checkCode(TapClient client, BsonDocument asked) {
+  static void checkCode(TapClient client, BsonDocument asked) {
     int code;
     try {
       BsonDocument reply = run(client, text(asked, "db"), asked.getDocument("command"));
@@ -404,24 +428,28 @@ final class Expected {
     return events.subList(0, count);
   }
 
-  private static BsonDocument run(TapClient node, String database, BsonDocument command) {
+  static BsonDocument run(TapClient node, String database, BsonDocument command) {
     TapDatabase any =
         node.database(database).withReadPreference(TapReadPreference.SECONDARY_PREFERRED);
     return any.runCommand(command, new BsonDocumentCodec());
   }
 
-  private static BsonDocument admin(TapClient node, String command) {
+  static BsonDocument admin(TapClient node, String command) {
     return run(node, "admin", BsonDocument.parse(command));
   }
 
   private static long count(TapClient node, String namespace) {
+    return count(node, namespace, new Document());
+  }
+
+  private static long count(TapClient node, String namespace, Document filter) {
     return node.database(database(namespace))
         .collection(collection(namespace))
-        .countDocuments(new Document());
+        .countDocuments(filter);
   }
 
   /** The documents under a key: none, one, or those of an array. */
-  private List<BsonDocument> list(String key) {
+  List<BsonDocument> list(String key) {
     BsonValue value = all.get(key, new BsonArray());
     return value.isArray()
         ? value.asArray().stream().map(BsonValue::asDocument).toList()
@@ -429,11 +457,11 @@ final class Expected {
   }
 
   /** With the types that numbers have after a round through the file's format. */
-  private static BsonDocument relaxed(BsonDocument document) {
+  static BsonDocument relaxed(BsonDocument document) {
     return BsonDocument.parse(document.toJson());
   }
 
-  private static Document plain(BsonDocument document) {
+  static Document plain(BsonDocument document) {
     return Document.parse(document.toJson());
   }
 
@@ -441,15 +469,15 @@ final class Expected {
     return text(user, "user") + ":" + text(user, "password") + "@";
   }
 
-  private static String text(BsonDocument document, String field) {
+  static String text(BsonDocument document, String field) {
     return document.getString(field).getValue();
   }
 
-  private static String database(String namespace) {
+  static String database(String namespace) {
     return namespace.substring(0, namespace.indexOf('.'));
   }
 
-  private static String collection(String namespace) {
+  static String collection(String namespace) {
     return namespace.substring(namespace.indexOf('.') + 1);
   }
 }

@@ -32,6 +32,9 @@ class OthersDirectoriesTest {
   private static final Path OTHERS = Released.ROOT.resolveSibling("shared").resolve("released");
   private static final String ENDING = ".tar.xz";
 
+  /** They say how the archives were made, and nothing in these depends on them. */
+  private static final Set<String> DESCRIPTIVE = Set.of("release", "s3Port");
+
   @TempDir private Path directory;
 
   private static List<Path> archives(String kind) throws IOException {
@@ -45,16 +48,35 @@ class OthersDirectoriesTest {
     }
   }
 
+  /** Those whose expectations have the form of 0.8.0 and later, or the others. */
+  private static List<Path> archives(String kind, boolean namesMoments) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path archive : archives(kind)) {
+      if (new Expected(archive.getParent()).namesMoments() == namesMoments) {
+        found.add(archive);
+      }
+    }
+    return found;
+  }
+
   static List<Path> nodes() throws IOException {
     return archives("node");
   }
 
   static List<Path> sets() throws IOException {
-    return archives("set");
+    return archives("set", false);
+  }
+
+  static List<Path> setsWithMoments() throws IOException {
+    return archives("set", true);
   }
 
   static List<Path> backups() throws IOException {
-    return archives("backup");
+    return archives("backup", false);
+  }
+
+  static List<Path> backupsWithMoments() throws IOException {
+    return archives("backup", true);
   }
 
   static List<Path> releases() throws IOException {
@@ -78,6 +100,10 @@ class OthersDirectoriesTest {
   @MethodSource("releases")
   void nothingThatIsExpectedGoesUnchecked(Path release) throws IOException {
     Expected expected = new Expected(release);
+    if (expected.namesMoments()) {
+      checkKeys(expected);
+      return;
+    }
     Set<String> opened = new TreeSet<>();
     Stream.concat(nodes().stream(), sets().stream())
         .filter(archive -> archive.startsWith(release))
@@ -85,6 +111,18 @@ class OthersDirectoriesTest {
     expected.moments().forEach(moment -> opened.add(moment.getString("collections")));
 
     assertThat(expected.inventories()).isEqualTo(opened);
+  }
+
+  private static void checkKeys(Expected expected) {
+    Set<String> known = new TreeSet<>(Set.of("ports", "users", "refused"));
+    Stream.of(
+            DESCRIPTIVE, ExpectedMoments.CHECKED, ExpectedRecords.CHECKED, ExpectedBackups.CHECKED)
+        .forEach(known::addAll);
+    assertThat(expected.keys()).isEqualTo(known);
+
+    Set<String> opened = new TreeSet<>(Set.of(ExpectedMoments.KILLED));
+    expected.list("restores").forEach(restore -> opened.add(Expected.text(restore, "moment")));
+    assertThat(expected.document("moments").keySet()).isEqualTo(opened);
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
@@ -103,8 +141,7 @@ class OthersDirectoriesTest {
   @MethodSource("sets")
   void aSetOpensWholeAndGoesOnWorking(Path archive) throws Exception {
     Expected expected = unpack(archive);
-    Map<Path, Integer> ports = new HashMap<>();
-    expected.ports().forEach(port -> ports.put(directory.resolve("fixture" + ports.size()), port));
+    Map<Path, Integer> ports = ports(expected);
     List<String> options = new ArrayList<>(List.of("--replSet", "fixture"));
     options.addAll(expected.options());
     try (RunningDirectories set = RunningDirectories.start(ports, options, "")) {
@@ -141,6 +178,42 @@ class OthersDirectoriesTest {
       expected.checkChangeStream(member);
     }
     expected.checkLocal(set);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("setsWithMoments")
+  void aSetKeepsItsSearchIndexesAndRecordsAndGoesOnWorking(Path archive) throws Exception {
+    Expected expected = unpack(archive);
+    ExpectedMoments moments = new ExpectedMoments(expected);
+    ExpectedRecords records = new ExpectedRecords(expected);
+    List<String> options = new ArrayList<>(List.of("--replSet", "fixture"));
+    options.addAll(records.options());
+    Map<Path, byte[]> intact = records.damageTwins(directory);
+    try (RunningDirectories set = RunningDirectories.start(ports(expected), options, "")) {
+      set.awaitEqual();
+      records.check(set);
+      set.all().forEach(member -> moments.check(member, ExpectedMoments.KILLED));
+    }
+    ExpectedRecords.checkMended(intact);
+    options = List.of("--replSet", "fixture", "--auth", "--keyFile", keyFile().toString());
+    try (RunningDirectories set =
+        RunningDirectories.start(ports(expected), options, expected.root())) {
+      set.awaitEqual();
+      moments.check(set.primary(), ExpectedMoments.KILLED);
+      expected.checkUsers(set);
+      expected.checkRefused(set.primary());
+      moments.writeLater(set.primary(), false);
+      set.awaitEqual();
+      set.all().forEach(member -> moments.checkLater(member, ExpectedMoments.KILLED));
+      assertThat(set.compare()).containsEntry("differences", 0);
+      set.kill();
+    }
+  }
+
+  private Map<Path, Integer> ports(Expected expected) {
+    Map<Path, Integer> ports = new HashMap<>();
+    expected.ports().forEach(port -> ports.put(directory.resolve("fixture" + ports.size()), port));
+    return ports;
   }
 
   private Path keyFile() throws IOException {
@@ -182,6 +255,17 @@ class OthersDirectoriesTest {
         }
         expected.checkWriteBlock(node, moment.getBoolean("writeBlock", false));
       }
+    }
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("backupsWithMoments")
+  void backupsWithKeysAndInBucketsRestoreEachOfTheirMoments(Path archive) throws Exception {
+    try (ExpectedBackups backups = new ExpectedBackups(unpack(archive), directory)) {
+      backups.checkListings();
+      backups.checkRefusedKeys();
+      backups.checkDrill();
+      backups.checkRestores();
     }
   }
 }

@@ -94,6 +94,11 @@ final class RunningDirectories implements AutoCloseable {
     return clients.stream().filter(RunningDirectories::leads).findAny().orElseThrow();
   }
 
+  /** The address of the primary, for a tool. */
+  String uri() {
+    return "tapdb://127.0.0.1:" + nodes.get(clients.indexOf(primary())).port();
+  }
+
   /** A new client of the primary, for another user. */
   TapClient primaryAs(String login, String database) {
     return connect(nodes.get(clients.indexOf(primary())).port(), login, database);

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.released;
+
+import static io.tapdb.acceptance.released.Expected.collection;
+import static io.tapdb.acceptance.released.Expected.database;
+import static io.tapdb.acceptance.released.Expected.plain;
+import static io.tapdb.acceptance.released.Expected.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.harness.node.ToolProcess;
+import io.tapdb.harness.s3.S3Programs;
+import io.tapdb.harness.s3.S3Server;
+import io.tapdb.testkit.TestLauncher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bson.BsonDocument;
+
+/**
+ * Backups in several places and with several keys, as expected since 0.8.0. Buckets are served by
+ * an S3 server if one is installed; otherwise their objects are read as directories.
+ */
+final class ExpectedBackups implements AutoCloseable {
+  static final Set<String> CHECKED = Set.of("keys", "refusedKeys", "backups", "drill", "restores");
+
+  private static final String S3 = "s3://";
+
+  private final Expected expected;
+  private final Path directory;
+  private final S3Server server;
+
+  /** Takes the unpacked archive, which has the buckets in {@code s3}. */
+  ExpectedBackups(Expected expected, Path directory) throws IOException {
+    this.expected = expected;
+    this.directory = directory;
+    this.server = S3Programs.installed().isPresent() ? serve(directory) : null;
+  }
+
+  private static S3Server serve(Path directory) throws IOException {
+    Path storage = directory.resolve("server");
+    Path buckets = directory.resolve("s3");
+    Files.createDirectories(storage);
+    Files.createSymbolicLink(storage.resolve("data"), buckets);
+    return S3Server.start(S3Programs.installed().orElseThrow(), S3Server.Kind.RCLONE, storage);
+  }
+
+  void checkListings() throws Exception {
+    for (BsonDocument place : expected.list("backups")) {
+      String said = succeed(place, "--check");
+      assertThat(said).endsWith("no damage");
+      assertThat(said.lines().filter(line -> line.contains(": complete, ")))
+          .map(line -> line.substring(0, line.indexOf(':')))
+          .isEqualTo(plain(place).getList("names", String.class));
+    }
+  }
+
+  void checkRefusedKeys() throws Exception {
+    for (BsonDocument place : expected.list("refusedKeys")) {
+      ToolRun run = restore(place, List.of("--check"));
+      assertThat(run.code()).as("%s", run).isNotZero();
+      assertThat(run.err()).contains(text(place, "says"));
+    }
+  }
+
+  void checkDrill() throws Exception {
+    BsonDocument drill = expected.document("drill");
+    String said = succeed(drill, "--drill", "--json");
+    assertThat(BsonDocument.parse(said.lines().toList().getLast()))
+        .containsAllEntriesOf(drill.getDocument("result"));
+  }
+
+  void checkRestores() throws Exception {
+    for (BsonDocument restore : expected.list("restores")) {
+      Path dbpath = Files.createTempDirectory(directory, "restored");
+      List<String> options = new ArrayList<>(plain(restore).getList("options", String.class));
+      options.add("--dbpath=" + dbpath);
+      succeed(restore, options.toArray(String[]::new));
+      checkRestored(restore, dbpath);
+    }
+  }
+
+  private void checkRestored(BsonDocument restore, Path dbpath) throws Exception {
+    ExpectedMoments moments = new ExpectedMoments(expected);
+    String moment = text(restore, "moment");
+    boolean writes = plain(restore).getBoolean("laterWrites", false);
+    try (RunningDirectories node =
+        RunningDirectories.start(
+            Map.of(dbpath, 0),
+            writes ? List.of("--auth") : List.of(),
+            writes ? expected.root() : "")) {
+      moments.check(node.primary(), moment);
+      if (writes) {
+        expected.checkUsers(node);
+        expected.checkRefused(node.primary());
+        moments.writeLater(node.primary(), true);
+        moments.checkLater(node.primary(), moment);
+      }
+      if (restore.containsKey("definitions")) {
+        String namespace = text(restore, "definitions");
+        RunningDirectories.run(
+            node.primary(), database(namespace), "{drop: '" + collection(namespace) + "'}");
+        succeed(restore, node.uri(), "--definitions", "--ns=" + namespace);
+        moments.checkDefinitions(node.primary(), namespace, moment);
+      }
+      node.kill();
+    }
+  }
+
+  private String succeed(BsonDocument place, String... options) throws Exception {
+    ToolRun run = restore(place, List.of(options));
+    assertThat(run.code()).as("%s", run).isZero();
+    return run.out();
+  }
+
+  /** Runs {@code tapdb restore} with the {@code dir} and the {@code key} of a place. */
+  private ToolRun restore(BsonDocument place, List<String> options) throws Exception {
+    List<String> arguments = new ArrayList<>(options);
+    if (place.isString("key")) {
+      String key = text(expected.document("keys"), text(place, "key"));
+      arguments.add("--encryption-key-file=" + Files.writeString(directory.resolve("key"), key));
+    }
+    String dir = text(place, "dir");
+    if (server != null && dir.startsWith(S3)) {
+      arguments.add("--dir=" + dir);
+      return restoreFromServer(arguments);
+    }
+    arguments.add("--dir=" + directory.resolve(dir.replace(S3, "s3/")));
+    arguments.addFirst("restore");
+    return ToolRun.of(arguments.toArray(String[]::new));
+  }
+
+  /** The tool finds the server in its environment, so it needs a process of its own. */
+  private ToolRun restoreFromServer(List<String> arguments) throws Exception {
+    List<String> command = TestLauncher.command("restore", List.of());
+    command.addAll(arguments);
+    try (ToolProcess tool =
+        ToolProcess.of(S3Server.with(server.environment(), new ProcessBuilder(command)))) {
+      int code = tool.exitCode();
+      String said = String.join("\n", tool.lines());
+      return new ToolRun(code, said, said);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (server != null) {
+      server.close();
+    }
+  }
+}
