@@ -64,7 +64,8 @@ class ApiServerTest {
     try (ControlPlane plane = new ControlPlane(programs)) {
       plane.start();
       prepare();
-      programs.helm("install db", "replicas=3", programs.releasedChart()).succeeded();
+      Path released = programs.releasedChart(Programs.RELEASE_0_7_0);
+      programs.helm("install db", "replicas=3", released).succeeded();
       String identity = "get statefulset db-tapdb -o=jsonpath={.metadata.uid}";
       String before = kubectl(identity) + kubectl(SECRETS);
 

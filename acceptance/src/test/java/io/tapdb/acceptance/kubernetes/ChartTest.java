@@ -169,9 +169,10 @@ class ChartTest {
   }
 
   /** With {@code --reuse-values}, Helm gives the new templates the defaults of the old chart. */
-  @Test
-  void anUpgradeFromTheReleasedChartChangesNothingImmutable() throws Exception {
-    Path chart = programs.releasedChart();
+  @ParameterizedTest
+  @ValueSource(strings = {Programs.RELEASE_0_7_0, Programs.RELEASE_0_8_0})
+  void anUpgradeFromAReleasedChartChangesNothingImmutable(String commit) throws Exception {
+    Path chart = programs.releasedChart(commit);
     String values = "tls.existingSecret=own,storage.className=fast";
     Manifest before = Manifest.parse(programs.helm("template db", values, chart).succeeded());
     String script = "cp -R \"$0/templates\" \"$0/files\" \"$0/values.schema.json\" \"$1\"";

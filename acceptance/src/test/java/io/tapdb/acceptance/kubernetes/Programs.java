@@ -19,7 +19,8 @@ record Programs(Path home) {
   static final String COMPANY =
       " --values=" + PROJECT.resolve("acceptance/src/test/resources/kubernetes/company.yaml");
 
-  private static final String RELEASE_0_7_0 = "a20ae198";
+  static final String RELEASE_0_7_0 = "a20ae198";
+  static final String RELEASE_0_8_0 = "712ec6ed";
 
   Path kubeconfig() {
     return home.resolve("kubeconfig");
@@ -56,11 +57,10 @@ record Programs(Path home) {
         chart.toString());
   }
 
-  /** Unpacks the chart of 0.7.0. Skips the test in a checkout without that commit. */
-  Path releasedChart() throws IOException, InterruptedException {
+  /** Unpacks the chart of a release. Skips the test in a checkout without that commit. */
+  Path releasedChart(String commit) throws IOException, InterruptedException {
     String archive = home.resolve("released.tar").toString();
-    ProcessBuilder git =
-        new ProcessBuilder("git", "archive", "-o", archive, RELEASE_0_7_0, "dist/helm");
+    ProcessBuilder git = new ProcessBuilder("git", "archive", "-o", archive, commit, "dist/helm");
     Run found = Run.of(git.directory(PROJECT.toFile()));
     assumeTrue(found.code() == 0, found.output());
     Run.of(new ProcessBuilder("tar", "-xf", archive, "-C", home.toString())).succeeded();

@@ -14,50 +14,44 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Goal: what {@code tapdb migrate} of 0.7.0 has begun can be ended by this version. That release is
- * the build that {@code acceptance/upgrade/run} leaves, or the one in {@code -Dreleased.tree}.
+ * Goal: what {@code tapdb migrate} of a release has begun can be ended by this version. The
+ * releases are the builds that {@code acceptance/upgrade/run} leaves; one that is missing is
+ * skipped.
  */
 @Tag("release")
 class ReleasedMovesTest {
-  private static final Path RELEASE =
-      Path.of(
-          System.getProperty(
-              "released.tree", System.getProperty("tapdb.root") + "/target/release-a20ae198"));
+  private static final String RELEASE_0_7_0 = "a20ae198";
+  private static final String RELEASE_0_8_0 = "712ec6ed";
 
-  @AutoClose private static Deployment old;
-  @AutoClose private static Deployment tapdb;
-  private static Move in;
-  private static Move back;
+  @AutoClose private Deployment old;
+  @AutoClose private Deployment tapdb;
+  private Move in;
+  private Move back;
 
-  @BeforeAll
-  static void startBoth(@TempDir Path directory) throws IOException {
-    assumeTrue(Files.isDirectory(RELEASE), "acceptance/upgrade/run 0.7.0 builds " + RELEASE);
+  @BeforeEach
+  void startBoth(@TempDir Path directory) throws IOException {
     old = new Deployment(Deployment.otherProduct(), directory.resolve("old"), true);
     tapdb = new Deployment(Product.TAPDB, directory.resolve("new"), true);
     old.startSet(1);
     tapdb.startSet(1);
     in = new Move(old.uri(), tapdb.uri());
     back = new Move(tapdb.uri(), old.uri());
-  }
-
-  @BeforeEach
-  void beginWithExpiringCollections() {
-    old.clear();
-    tapdb.clear();
     Expiring.create(old);
   }
 
-  @Test
-  void aCopyThatItBeganIsFinished() throws IOException, InterruptedException {
+  @ParameterizedTest
+  @ValueSource(strings = {RELEASE_0_7_0, RELEASE_0_8_0})
+  void aCopyThatItBeganIsFinished(String commit) throws IOException, InterruptedException {
     old.fill(Seeds.random());
-    try (ToolProcess run = released(in, "run", "--max-rate=0.5")) {
+    try (ToolProcess run = released(commit, in, "run", "--max-rate=0.5")) {
       Move.awaitEvent(run, "progress");
     }
     old.run("{insert: 'visits', documents: [{_id: 2}]}");
@@ -67,9 +61,10 @@ class ReleasedMovesTest {
     Contents.assertEqual(old, tapdb);
   }
 
-  @Test
-  void itsWayBackIsFinished() throws IOException, InterruptedException {
-    releasedWayBack().close();
+  @ParameterizedTest
+  @ValueSource(strings = {RELEASE_0_7_0, RELEASE_0_8_0})
+  void itsWayBackIsFinished(String commit) throws IOException, InterruptedException {
+    releasedWayBack(commit).close();
     tapdb.run("{insert: 'items', documents: [{_id: 2}]}");
     try (ToolProcess restart = back.start("run", "--restart")) {
       Move.awaitExit(restart, 1);
@@ -84,7 +79,7 @@ class ReleasedMovesTest {
 
   @Test
   void aTakeoverStopsItAndNamesTheAgesThatItDidNotStore() throws IOException, InterruptedException {
-    try (ToolProcess reverse = releasedWayBack()) {
+    try (ToolProcess reverse = releasedWayBack(RELEASE_0_7_0)) {
       assertThat(takeOver(1)).contains("shop.visits: the index at", "shop.events", "shop.heat");
       Move.awaitExit(reverse, 1);
     }
@@ -92,7 +87,7 @@ class ReleasedMovesTest {
 
   @Test
   void theAgesAreStoredOnceThisVersionHasRun() throws IOException, InterruptedException {
-    releasedWayBack().close();
+    releasedWayBack(RELEASE_0_7_0).close();
     try (ToolProcess run = back.start("run")) {
       Move.awaitFollowing(run);
     }
@@ -102,7 +97,17 @@ class ReleasedMovesTest {
     assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
   }
 
-  private static String takeOver(int exitCode) throws IOException, InterruptedException {
+  @Test
+  void aTakeoverRestoresTheAgesThatItStored() throws IOException, InterruptedException {
+    try (ToolProcess reverse = releasedWayBack(RELEASE_0_8_0)) {
+      takeOver(0);
+      Move.awaitExit(reverse, 1);
+    }
+
+    assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
+  }
+
+  private String takeOver(int exitCode) throws IOException, InterruptedException {
     try (ToolProcess tool = ToolProcess.start("migrate", "takeover", "--at", old.uri())) {
       Move.awaitExit(tool, exitCode);
       return String.join("\n", tool.lines());
@@ -110,11 +115,11 @@ class ReleasedMovesTest {
   }
 
   /** Returns the process once it has turned expiry off in the old cluster. */
-  private static ToolProcess releasedWayBack() throws IOException {
-    try (ToolProcess run = released(in, "run")) {
+  private ToolProcess releasedWayBack(String commit) throws IOException {
+    try (ToolProcess run = released(commit, in, "run")) {
       Move.awaitFollowing(run);
     }
-    ToolProcess reverse = released(in, "finish", "--reverse");
+    ToolProcess reverse = released(commit, in, "finish", "--reverse");
     Move.await(
         reverse,
         "the way back",
@@ -122,8 +127,11 @@ class ReleasedMovesTest {
     return reverse;
   }
 
-  private static ToolProcess released(Move move, String... words) throws IOException {
-    List<String> line = new ArrayList<>(List.of(RELEASE.resolve("tapdb").toString(), "migrate"));
+  private static ToolProcess released(String commit, Move move, String... words)
+      throws IOException {
+    Path release = Path.of(System.getProperty("tapdb.root"), "target", "release-" + commit);
+    assumeTrue(Files.isDirectory(release), "acceptance/upgrade/run builds " + release);
+    List<String> line = new ArrayList<>(List.of(release.resolve("tapdb").toString(), "migrate"));
     line.addAll(List.of(words));
     line.addAll(List.of("--from", move.from(), "--to", move.to(), "--json"));
     ProcessBuilder command = new ProcessBuilder(line);
