@@ -204,7 +204,7 @@ backup:
   encryptionKeySecret: ""
   schedule: "30 2 * * *"
   timeZone: Etc/UTC
-  # How many backups stay.
+  # How many scheduled backups stay. Those that the follower has taken since the oldest stay too.
   keep: 7
   # The alert fires when the newest one is older.
   maxAgeHours: 26

@@ -18,6 +18,7 @@ import java.util.function.Function;
  * What one backup consists of. The source sends it without name and checksums.
  *
  * @param name that of its file, without {@code .json}
+ * @param takenBy a field that releases before 0.9.0 neither write nor mind
  * @param parts the stores in it, by {@link StoredFile#part}
  * @param omitted what the source has and the backup has not
  * @param details the {@link RecordedCollections}, the configuration, and what a partial backup
@@ -25,6 +26,7 @@ import java.util.function.Function;
  */
 public record BackupManifest(
     String name,
+    TakenBy takenBy,
     Source source,
     End end,
     Content content,
@@ -97,23 +99,25 @@ public record BackupManifest(
     return files.stream().filter(file -> file.part().equals(part)).toList();
   }
 
-  public BackupManifest completed(String newName, List<StoredFile> fetched, Doc partial) {
+  public BackupManifest completed(
+      String newName, TakenBy taker, List<StoredFile> fetched, Doc partial) {
     Doc all =
         partial.isEmpty()
             ? details
             : new DocWriter().put(PARTIAL, partial).copyAll(details).build();
     List<String> lacking = partial.isEmpty() ? omitted : NOT_IN_A_PART;
     return new BackupManifest(
-        newName, source, end, content, parts, List.copyOf(fetched), lacking, all);
+        newName, taker, source, end, content, parts, List.copyOf(fetched), lacking, all);
   }
 
   public BackupManifest withEnd(End other) {
-    return new BackupManifest(name, source, other, content, parts, files, omitted, details);
+    return new BackupManifest(
+        name, takenBy, source, other, content, parts, files, omitted, details);
   }
 
   /** All but the name and the details, as a document. */
   public Doc fields() {
-    DocWriter all = new DocWriter().open("source");
+    DocWriter all = new DocWriter().put("takenBy", takenBy.value()).open("source");
     all.put("set", source.set).put("host", source.host).put("history", source.history);
     all.put("primary", source.primary);
     all.put("store", source.store).put("featureLevel", source.featureLevel).close();
@@ -142,6 +146,7 @@ public record BackupManifest(
     }
     return new BackupManifest(
         name,
+        TakenBy.read(fields.get("takenBy")),
         new Source(
             source.get("set").string(),
             source.get("host").string(),

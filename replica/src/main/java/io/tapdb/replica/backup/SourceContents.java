@@ -57,7 +57,8 @@ public final class SourceContents {
         all.add("the documents of " + each + ", which the source has lost from its memory");
       }
     }
-    return new BackupManifest("", source, end, content, parts, files, all, details.build());
+    return new BackupManifest(
+        "", TakenBy.UNKNOWN, source, end, content, parts, files, all, details.build());
   }
 
   /** The size of the users' collections. */

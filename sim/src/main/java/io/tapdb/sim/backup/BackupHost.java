@@ -11,6 +11,7 @@ import io.tapdb.replica.backup.client.BackupDirectory;
 import io.tapdb.replica.backup.client.BackupPorts;
 import io.tapdb.replica.backup.client.BackupRun;
 import io.tapdb.replica.backup.client.HeapBackupDisk;
+import io.tapdb.replica.backup.client.KeepRule;
 import io.tapdb.replica.backup.client.OplogArchiver;
 import io.tapdb.replica.backup.client.SourceAddress;
 import io.tapdb.replica.backup.client.SourceAddress.Preference;
@@ -37,6 +38,9 @@ public final class BackupHost {
   private static final long[] LONGEST_LIVES_MILLIS = {30, 1500, 15_000, 15_000};
   private static final int SEGMENT_BYTES = 16 << 10;
   private static final int MAX_KEPT = 4;
+
+  /** So short that a follower gets to drop backups, also those of commands. */
+  private static final long DAY_MILLIS = 10;
 
   private final BackupWorld world;
   private final int place;
@@ -102,8 +106,9 @@ public final class BackupHost {
     Preference preference =
         List.of(Preference.values()).get(random.nextInt(Preference.values().length));
     if (random.nextInt(3) == 0) {
+      KeepRule keep = new KeepRule(random.nextInt(MAX_KEPT), DAY_MILLIS);
       OplogArchiver.Limits limits =
-          new OplogArchiver.Limits(random.nextInt(MAX_KEPT), SEGMENT_BYTES, 4 * SEGMENT_BYTES);
+          new OplogArchiver.Limits(keep, SEGMENT_BYTES, 4 * SEGMENT_BYTES);
       new OplogArchiver(newTool(), address(preference), limits, new Results(OpTime.NULL, false))
           .start();
     } else {

@@ -11,6 +11,7 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.StoredFile;
 import io.tapdb.replica.backup.client.BackupCheck;
+import io.tapdb.replica.backup.client.KeepRule;
 import io.tapdb.replica.backup.client.OplogArchiver;
 import io.tapdb.replica.backup.client.Restoration;
 import io.tapdb.replica.backup.client.RestorePlan;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class BackupOfSetTest {
   private static final OplogArchiver.Limits USUAL = OplogArchiver.Limits.keeping(0);
   private static final OplogArchiver.Limits SMALL_FILES =
-      new OplogArchiver.Limits(0, 1000, 1 << 30);
+      new OplogArchiver.Limits(KeepRule.of(0), 1000, 1 << 30);
 
   private final TestSet set = TestSet.of(3).initiate();
   private final BackupTool tool = new BackupTool(set);
@@ -258,7 +259,7 @@ class BackupOfSetTest {
   @Test
   void anOplogThatOutgrowsItsBackupCausesANewOneAndOldOnesAreDropped() throws IOException {
     insert(1, 10);
-    tool.follow(new OplogArchiver.Limits(2, 1000, 4000));
+    tool.follow(new OplogArchiver.Limits(new KeepRule(1, 100), 1000, 4000));
     tool.catchUp();
     String firstSegment = segments().getFirst();
     for (int round = 0; tool.done.size() < 4; round++) {

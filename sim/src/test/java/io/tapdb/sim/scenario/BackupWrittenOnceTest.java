@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.replica.backup.client.BackupCheck;
 import io.tapdb.replica.backup.client.HeapBackupDisk;
+import io.tapdb.replica.backup.client.KeepRule;
 import io.tapdb.replica.backup.client.OplogArchiver;
 import io.tapdb.replica.backup.client.RestorePlan;
 import io.tapdb.replica.backup.client.SourceAddress.Preference;
@@ -76,12 +77,12 @@ class BackupWrittenOnceTest {
   @Test
   void theFilesOfAnIdleSourceAreDroppedOrWarnedOf() throws IOException {
     insert();
-    tool.follow(new OplogArchiver.Limits(0, 1 << 20, 1 << 30, 100, 3));
+    tool.follow(new OplogArchiver.Limits(KeepRule.of(0), 1 << 20, 1 << 30, 100, 3));
     tool.until(() -> tool.crowd > 0);
     assertThat(tool.crowd).isBetween(30, 35);
 
     tool.kill();
-    tool.follow(new OplogArchiver.Limits(1, 1 << 20, 1 << 30, 100, 3));
+    tool.follow(new OplogArchiver.Limits(new KeepRule(1, 100), 1 << 20, 1 << 30, 100, 3));
     tool.until(() -> segments().size() < 10);
     insert();
     tool.catchUp();

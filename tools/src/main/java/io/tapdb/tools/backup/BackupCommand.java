@@ -62,7 +62,9 @@ public final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--keep",
       paramLabel = "N",
-      description = "keeps the newest N backups, and the oplog since the oldest (default: all)")
+      description =
+          "keeps the newest N backups, and all since the oldest of them. Those that --follow takes do not"
+              + " count; a follower itself also keeps N days (default: all)")
   private Integer keep;
 
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")

@@ -39,7 +39,7 @@ public final class TakeBackup {
     this.terminal = terminal;
   }
 
-  /** Has each backup drop all but the newest ones; 0 keeps all. */
+  /** Has each backup drop old ones, as {@code --keep} does; 0 keeps all. */
   public TakeBackup keeping(int backups) {
     keep = backups;
     return this;

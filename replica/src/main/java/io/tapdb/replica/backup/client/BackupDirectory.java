@@ -96,21 +96,22 @@ public final class BackupDirectory {
 
   /** The newest backup whose description can be read. */
   Optional<BackupManifest> newestReadable() throws IOException {
-    return newestReadable(1).stream().findFirst();
-  }
-
-  /** At most that many, newest first. */
-  private List<BackupManifest> newestReadable(int count) throws IOException {
-    List<BackupManifest> found = new ArrayList<>();
-    List<String> names = names();
-    for (int i = names.size() - 1; i >= 0 && found.size() < count; i--) {
-      try {
-        found.add(description(names.get(i)));
-      } catch (TapdbException unreadable) {
-        // a check of the directory reports it; it must not prevent new backups
+    for (String name : names().reversed()) {
+      Optional<BackupManifest> found = readable(name);
+      if (found.isPresent()) {
+        return found;
       }
     }
-    return found;
+    return Optional.empty();
+  }
+
+  private Optional<BackupManifest> readable(String name) throws IOException {
+    try {
+      return Optional.of(description(name));
+    } catch (TapdbException unreadable) {
+      // a check of the directory reports it; it must not prevent new backups
+      return Optional.empty();
+    }
   }
 
   /** Whether a backup was begun after the newest one, and is still running or was interrupted. */
@@ -207,17 +208,12 @@ public final class BackupDirectory {
    * Ends a backup that is published: drops old backups, and all files that no other backup needs;
    * files that no backup has written stay.
    *
-   * @param keep how many stay, 0 for all; those whose description cannot be read do not count
    * @return how many were dropped
    */
-  int prune(int keep) throws IOException {
+  int prune(KeepRule rule) throws IOException {
     removeMarks();
-    List<String> names = names();
-    List<BackupManifest> newest = newestReadable(keep);
-    List<String> dropped =
-        names.subList(
-            0,
-            newest.isEmpty() || newest.size() < keep ? 0 : names.indexOf(newest.getLast().name()));
+    List<LogSegment> log = rule.keepsAll() ? List.of() : LogSegment.all(disk);
+    List<String> dropped = rule.keepsAll() ? List.of() : outdated(rule, !log.isEmpty());
     disk.deleteLocked(dropped.stream().map(name -> name + SUFFIX).toList());
     List<BackupManifest> kept;
     try {
@@ -230,10 +226,24 @@ public final class BackupDirectory {
     unused.removeIf(file -> !StoredFile.isStoredName(file) && !DRAFT.matcher(file).matches());
     kept.forEach(each -> each.files().forEach(file -> unused.remove(file.storedName())));
     disk.deleteLocked(unused.stream().map(file -> StoredFile.DIRECTORY + "/" + file).toList());
-    if (keep > 0 && !kept.isEmpty()) {
-      dropLogBefore(kept.getFirst().end().entry());
+    if (!kept.isEmpty()) {
+      dropLogBefore(kept.getFirst().end().entry(), log);
     }
     return dropped.size();
+  }
+
+  /** The backups that a rule does not keep. It does not see those that cannot be read. */
+  private List<String> outdated(KeepRule rule, boolean followed) throws IOException {
+    List<String> names = names();
+    List<KeepRule.Backup> backups = new ArrayList<>();
+    for (String name : names) {
+      readable(name)
+          .map(each -> new KeepRule.Backup(name, each.end().millis(), each.takenBy()))
+          .ifPresent(backups::add);
+    }
+    return backups.isEmpty()
+        ? List.of()
+        : names.subList(0, names.indexOf(rule.oldestKept(backups, followed).name()));
   }
 
   private void removeMarks() throws IOException {
@@ -250,8 +260,7 @@ public final class BackupDirectory {
     }
   }
 
-  private void dropLogBefore(OpTime needed) throws IOException {
-    List<LogSegment> all = LogSegment.all(disk);
+  private void dropLogBefore(OpTime needed, List<LogSegment> all) throws IOException {
     int oldestKept =
         LogSegment.needed(all).stream()
             .filter(each -> each.reachesBackTo(needed))

@@ -12,6 +12,7 @@ import io.tapdb.replica.backup.BackupManifest;
 import io.tapdb.replica.backup.BackupRequests;
 import io.tapdb.replica.backup.LogBatch;
 import io.tapdb.replica.backup.StoredFile;
+import io.tapdb.replica.backup.TakenBy;
 import io.tapdb.replica.sync.OpTimeField;
 import io.tapdb.replica.sync.PeerCalls;
 import io.tapdb.replica.sync.SourceDamage;
@@ -105,7 +106,8 @@ public final class BackupRun {
   /** The members from which a file has arrived damaged that they have not found damaged. */
   private final Set<HostPort> suspected = new HashSet<>();
 
-  private int keep;
+  private KeepRule keep = KeepRule.of(0);
+  private TakenBy taker = TakenBy.COMMAND;
   private boolean fullSpeed;
   private boolean published;
   private int attempts;
@@ -139,9 +141,16 @@ public final class BackupRun {
     this.listener = listener;
   }
 
-  /** Has the run drop all but the newest backups at its end; 0 keeps all. */
+  /** Has the run drop old backups at its end, by the {@link KeepRule} for that number. */
   public BackupRun keeping(int backups) {
-    keep = backups;
+    keep = KeepRule.of(backups);
+    return this;
+  }
+
+  /** Makes it a backup that no command has asked for. */
+  BackupRun ofFollower(KeepRule rule) {
+    keep = rule;
+    taker = TakenBy.FOLLOWER;
     return this;
   }
 
@@ -222,7 +231,7 @@ public final class BackupRun {
     name = ports.directory().nameFor(wanted.end().millis());
     ports.directory().begin(name);
     if (!ports.rules().describesLast()) {
-      ports.directory().publish(wanted.completed(name, wanted.files(), partial));
+      ports.directory().publish(wanted.completed(name, taker, wanted.files(), partial));
     }
     attempts++;
     done = 0;
@@ -266,7 +275,7 @@ public final class BackupRun {
     @Override
     public void fetched(List<StoredFile> files) throws IOException {
       BackupDirectory directory = ports.directory();
-      BackupManifest backup = opened.description().completed(name, files, partial);
+      BackupManifest backup = opened.description().completed(name, taker, files, partial);
       directory.complete(backup);
       published = true;
       Totals totals = prune();

@@ -44,16 +44,16 @@ public final class OplogArchiver {
   /**
    * The sizes of a followed oplog.
    *
-   * @param keep how many backups stay, 0 for all
+   * @param keep which backups stay
    * @param segmentBytes the size from which a file is ended
    * @param minLogBytes an oplog below this size never causes a new backup
    * @param gatherMillis how long entries are held back where files cannot grow
    * @param maxFiles so many such files since the newest backup cause a new one
    */
   public record Limits(
-      int keep, long segmentBytes, long minLogBytes, long gatherMillis, int maxFiles) {
+      KeepRule keep, long segmentBytes, long minLogBytes, long gatherMillis, int maxFiles) {
     /** Limits under which nothing is held back for long. */
-    public Limits(int keep, long segmentBytes, long minLogBytes) {
+    public Limits(KeepRule keep, long segmentBytes, long minLogBytes) {
       this(keep, segmentBytes, minLogBytes, IDLE_MILLIS, MAX_FILES);
     }
 
@@ -64,7 +64,7 @@ public final class OplogArchiver {
 
     /** The usual sizes. */
     public static Limits keeping(int keep) {
-      return new Limits(keep, 64L << 20, 256L << 20);
+      return new Limits(KeepRule.of(keep), 64L << 20, 256L << 20);
     }
   }
 
@@ -372,7 +372,7 @@ public final class OplogArchiver {
     }
     wantsBackup = true;
     if (run == null) {
-      run = new BackupRun(ports, address, Doc.EMPTY, new TakeBackup()).keeping(limits.keep());
+      run = new BackupRun(ports, address, Doc.EMPTY, new TakeBackup()).ofFollower(limits.keep());
       run.start();
     }
     run.notBefore(log == null ? needed : log.at());

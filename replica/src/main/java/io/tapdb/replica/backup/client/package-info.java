@@ -5,7 +5,8 @@
  *
  * <p>Start with {@link io.tapdb.replica.backup.client.BackupRun}, which takes one backup into a
  * {@link io.tapdb.replica.backup.client.BackupDirectory} from the member that {@code SourceChoice}
- * finds. {@link io.tapdb.replica.backup.client.OplogArchiver} keeps fetching the oplog, and {@link
+ * finds; {@link io.tapdb.replica.backup.client.KeepRule} then decides which backups stay. {@link
+ * io.tapdb.replica.backup.client.OplogArchiver} keeps fetching the oplog, and {@link
  * io.tapdb.replica.backup.client.BackupCheck} verifies a directory. To restore, {@link
  * io.tapdb.replica.backup.client.RestorePlan} chooses a moment, and {@link
  * io.tapdb.replica.backup.client.Restoration} puts the files in place and replays the entries, as a
