@@ -80,9 +80,8 @@ final class LogScan {
   }
 
   private void openSegments(OpTime from) throws IOException {
-    List<String> names =
-        disk.list().stream().filter(name -> name.endsWith(".log")).sorted().toList();
-    SegmentChain chain = new SegmentChain(disk, generation, names);
+    SegmentChain chain = SegmentChain.of(disk, generation);
+    List<String> names = chain.names();
     int first = chain.firstUsable(from);
     if (first > 0) {
       passed.add(names.get(first - 1));

@@ -16,6 +16,9 @@ public record OpTime(long timestamp, long term) implements Comparable<OpTime> {
   /** Before every entry. */
   public static final OpTime NULL = new OpTime(0, -1);
 
+  /** After every entry. */
+  public static final OpTime NEVER = new OpTime(Long.MAX_VALUE, Long.MAX_VALUE);
+
   public static OpTime of(long seconds, int increment, long term) {
     return new OpTime(seconds << 32 | (increment & 0xffffffffL), term);
   }

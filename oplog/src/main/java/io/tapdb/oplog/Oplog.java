@@ -94,6 +94,18 @@ public final class Oplog implements Closeable {
   }
 
   /**
+   * Opens a damaged log that is not going to be replayed, because its store is lost. It passes over
+   * all damage before its last entry, and so still shows what the member has acknowledged.
+   *
+   * @throws OplogDamagedException when its end is damaged or torn, or a segment is missing or cut
+   */
+  public static Oplog openPastDamage(LogDisk disk, OplogSettings settings) throws IOException {
+    // opening would delete the segments before a break
+    boolean isWhole = SegmentChain.of(disk, Generation.read(disk)).firstUsable(OpTime.NEVER) == 0;
+    return open(disk, settings, isWhole ? OpTime.NEVER : OpTime.NULL);
+  }
+
+  /**
    * Opens the entries of a damaged log that come before the damage, and changes no file. They are
    * only to be read, until {@link #closeFiles}.
    */

@@ -94,11 +94,8 @@ final class Segment {
   OpTime lastBefore(long timestamp, long written) throws IOException {
     OpTime found = OpTime.NULL;
     OpTime mark = indexedBefore(timestamp);
-    if (mark == null) {
-      return found;
-    }
     RecordReader records = new RecordReader(file);
-    long offset = floor(mark) - base();
+    long offset = mark == null ? SegmentHeader.BYTES : floor(mark) - base();
     long limit = Math.min(written, end) - base();
     while (moveTo(
             records, offset, limit, next -> Long.compareUnsigned(next.timestamp(), timestamp) < 0)

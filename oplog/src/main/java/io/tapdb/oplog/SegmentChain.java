@@ -8,6 +8,13 @@ import java.util.List;
 record SegmentChain(LogDisk disk, Generation generation, List<String> names) {
   private record Link(SegmentHeader header, long bytes) {}
 
+  static SegmentChain of(LogDisk disk, Generation generation) throws IOException {
+    return new SegmentChain(
+        disk,
+        generation,
+        disk.list().stream().filter(name -> name.endsWith(".log")).sorted().toList());
+  }
+
   /**
    * The index of the oldest file from which the segments follow each other up to the one that holds
    * this entry. What lies before a break is as good as dropped: no reader could cross it.

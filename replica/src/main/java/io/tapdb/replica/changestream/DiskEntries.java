@@ -38,7 +38,7 @@ final class DiskEntries {
       return Long.compareUnsigned(at, stable) < 0 ? read(stable) : null;
     } catch (IOException failed) {
       // files of dropped segments are closed even while they are read
-      requireKept(at);
+      requireKept(at + 1);
       throw failed;
     }
   }
@@ -46,7 +46,8 @@ final class DiskEntries {
   private StableEntry read(long stable) throws IOException {
     if (cursor == null) {
       OpTime near = oplog.indexedBefore(at + 1);
-      OplogCursor opened = near == null ? oplog.afterTimestamp(at) : oplog.after(near);
+      OplogCursor opened =
+          near == null ? oplog.afterTimestamp(at) : oplog.after(new OpTime(at, near.term()));
       // a cursor skips a gap before the first kept entry without an error
       if (rules.refusesGap()) {
         requireKept(at + 1);

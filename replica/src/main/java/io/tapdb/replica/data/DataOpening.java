@@ -212,7 +212,21 @@ final class DataOpening {
     oplog =
         lost.contains(Damage.Kind.OPLOG)
             ? Oplog.open(new MemoryDisk(), STAND_IN_LOG, OpTime.NULL)
-            : Oplog.open(ports.oplogDisk(), settings.oplog(), flushed);
+            : openLog();
+  }
+
+  /** Without a store nothing is replayed, so old damage is no reason to lose the oplog too. */
+  private Oplog openLog() throws IOException {
+    try {
+      return Oplog.open(ports.oplogDisk(), settings.oplog(), flushed);
+    } catch (OplogDamagedException damaged) {
+      if (!lost.contains(Damage.Kind.STORE)) {
+        throw damaged;
+      }
+      Oplog opened = Oplog.openPastDamage(ports.oplogDisk(), settings.oplog());
+      var unused = lasting.damage().met(damaged, Damage.Notice.START);
+      return opened;
+    }
   }
 
   private EnginePorts enginePorts(StableStore stable, SpillStore spills, StableStore local) {

@@ -26,21 +26,30 @@ record Sources(Situation now) {
             ? Optional.empty()
             : best(allowed.and(this::continuesStore))
                 .map(source -> repair(source, Repair.Scope.OPLOG));
-    return ofLog.or(() -> copy(allowed, log().state().compareTo(LogState.DAMAGED) >= 0));
+    return ofLog.or(() -> copy(allowed, this::needsNewLog));
   }
 
   /** Replaces the store, and an oplog with any damage, from one of these members. */
   Optional<Repair> forOperator(Predicate<Peer> allowed) {
-    return copy(allowed, log().state() != LogState.INTACT);
+    return copy(allowed, source -> log().state() != LogState.INTACT);
   }
 
-  private Optional<Repair> copy(Predicate<Peer> allowed, boolean newLog) {
-    return best(allowed.and(peer -> canBeCopied(peer, newLog)))
+  /** An oplog is kept if the copy has all its damaged entries. */
+  private boolean needsNewLog(Peer source) {
+    return log().state() == LogState.LOST
+        || (log().state() == LogState.DAMAGED
+            && now.own().standing().log().intactFrom().isAfter(source.standing().store().at()));
+  }
+
+  private Optional<Repair> copy(Predicate<Peer> allowed, Predicate<Peer> withNewLog) {
+    return best(allowed.and(peer -> canBeCopied(peer, withNewLog.test(peer))))
         .map(
             source ->
                 repair(
                     source,
-                    newLog || hasOtherHistory(source) ? Repair.Scope.BOTH : Repair.Scope.STORE));
+                    withNewLog.test(source) || hasOtherHistory(source)
+                        ? Repair.Scope.BOTH
+                        : Repair.Scope.STORE));
   }
 
   private OwnLog log() {

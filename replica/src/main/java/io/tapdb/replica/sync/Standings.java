@@ -37,7 +37,7 @@ public final class Standings {
             data.damage().has(Damage.Kind.STORE), data.engine().flushed(), data.storeBytes()),
         new Standing.Log(
             condition.lost().contains(Damage.Kind.OPLOG) || !entries.areBehindStore(),
-            entries.intactFrom().orElse(log.last()),
+            entries.intactFrom().orElse(OpTime.NEVER),
             // a member that is catching up may have begun with an empty disk
             log.isEmpty()
                 || condition.promised().isAfter(log.last())

@@ -40,6 +40,7 @@ class FitnessTest {
           fit              | store announced            | fit             | STANDS_ASIDE          | true      | copying         | STORE a
           fit              | store announced damagedLog | fit             | STANDS_ASIDE          | true      | copying         | BOTH a
           fit              | store announced oldEntries | fit             | STANDS_ASIDE          | true      | copying         | STORE a
+          fit              | store damagedLog early stuck | fit           | STANDS_ASIDE          | true      | copying         | STORE a
           # the set needs it
           fit              | store announced            | down            | SERVES_AS_LAST_RESORT | false     | neededBySet     |
           fit              | store announced            | lagging         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
@@ -214,10 +215,14 @@ class FitnessTest {
     return new Standing(
         new Standing.Store(
             is.contains("store"), FLUSHED, is.contains("old") ? Standing.Store.UNKNOWN : BYTES),
-        new Standing.Log(is.contains("damagedLog"), OpTime.NULL, false),
+        new Standing.Log(is.contains("damagedLog"), intactFrom(is), false),
         service(is),
         is.contains("announced"),
         divergent);
+  }
+
+  private static OpTime intactFrom(Set<String> is) {
+    return is.contains("damagedLog") && !is.contains("early") ? LAST : OpTime.NULL;
   }
 
   private static Service service(Set<String> is) {

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.oplog.MemoryDisk;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.sim.member.RottingStore.Rot;
 import java.io.IOException;
@@ -238,6 +239,25 @@ class HarmlessHealingTest {
       set.until(() -> damaged.state().isReadable(), 1000);
       assertThat(damaged.documents("test", "c")).hasSize(100);
       assertThat(healings(damaged)).isZero();
+    }
+  }
+
+  @Test
+  void oldDamageDoesNotCostTheOplogWhenTheStoreIsLostLater() {
+    try (TestSet set = filled(3, "")) {
+      List<TestMember> two = secondaries(set);
+      set.primary().ok(MARKED);
+      set.primary().ok(WRITE);
+      set.members().forEach(each -> flush(set, each));
+      for (TestMember each : two) {
+        each.kill();
+        damageEntry(each);
+        each.rot(Rot.OPENING);
+      }
+      two.forEach(TestMember::restart);
+      assertThat(two).noneMatch(each -> each.last().equals(OpTime.NULL));
+      two.forEach(each -> awaitHealed(set, each));
+      assertThat(two).allMatch(each -> each.documents("test", "c").size() == 101);
     }
   }
 

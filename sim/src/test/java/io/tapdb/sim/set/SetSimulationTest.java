@@ -109,7 +109,7 @@ class SetSimulationTest {
   @Tag("full")
   void aSetHealsWithoutAnOperator() throws Exception {
     Coverage total = new Coverage();
-    LongStream onceFailed = LongStream.of(34, 66);
+    LongStream onceFailed = LongStream.of(34, 42, 60, 66, 100);
     List<Long> seeds =
         LongStream.concat(LongStream.rangeClosed(1, Long.getLong("seeds", 8)), onceFailed)
             .boxed()
