@@ -7,6 +7,7 @@ import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.engine.searchindex.Searchable;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.RecordField;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -204,7 +205,7 @@ final class LuceneState implements Searchable {
     }
     return blocks
         .schema()
-        .search(query, new StateSearcher(all, blocks.schema().similarity()), scope);
+        .search(query, new MeteredSearcher(all, blocks.schema().similarity(), scope), scope);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
+import io.tapdb.search.cost.MeteredSearcher;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -46,10 +47,10 @@ public interface IndexSchema extends AutoCloseable {
    * Runs a query.
    *
    * @param searcher has exactly the records of the snapshot as its live documents, in no particular
-   *     order. It belongs to this query until the hits are closed, and has no cache.
+   *     order. It belongs to this query, which closes its cost with the hits or before.
    * @throws TapdbException if the query does not fit the definition
    */
-  Hits search(SearchQuery query, IndexSearcher searcher, SearchScope scope) throws IOException;
+  Hits search(SearchQuery query, MeteredSearcher searcher, SearchScope scope) throws IOException;
 
   /** Closes the analyzers. */
   @Override

@@ -31,7 +31,7 @@ interface Buckets {
     return new StringBuckets(
         fields.name(LuceneField.Kind.SORT, facet.path()),
         ((Facet.Strings) facet).buckets(),
-        search.scope().operation().queryMemory().part("the buckets of a facet"));
+        search.cost());
   }
 
   static Doc bucket(Value id, long count) {
@@ -40,7 +40,8 @@ interface Buckets {
 
   void begin(LeafReader segment) throws IOException;
 
-  void add(int document) throws IOException;
+  /** Counts a document, and returns how many values it has. */
+  int add(int document) throws IOException;
 
   /** Ends a segment. */
   default void end() throws IOException {}

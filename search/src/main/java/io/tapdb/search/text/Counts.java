@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -21,6 +22,9 @@ import org.apache.lucene.search.TopScoreDocCollectorManager;
 
 /** Makes {@code $$SEARCH_META}: the number of all matches, and the buckets of the facets. */
 final class Counts {
+  /** In a buffer that doubles, and in the document that is made of it. */
+  private static final int COPIES_OF_RESULT = 3;
+
   private final Search search;
   private final Query query;
   private final TextRequest.Counting counting;
@@ -36,11 +40,17 @@ final class Counts {
 
   Doc meta() throws IOException {
     DocWriter meta = new DocWriter();
-    try {
+    try (QueryMemory.Part memory = search.cost().part("the buckets of a facet")) {
       meta.open("count").put(counting.total() ? "total" : "lowerBound", count()).close();
       if (!facets.isEmpty()) {
         meta.open("facet");
-        facets.forEach((name, facet) -> meta.open(name).putDocs("buckets", facet.result()).close());
+        for (Map.Entry<String, Buckets> facet : facets.entrySet()) {
+          List<Doc> buckets = facet.getValue().result();
+          long bytes = buckets.stream().mapToLong(Doc::length).sum();
+          search.cost().meter().count(bytes);
+          memory.add(COPIES_OF_RESULT * bytes);
+          meta.open(facet.getKey()).putDocs("buckets", buckets).close();
+        }
         meta.close();
       }
     } finally {
@@ -56,9 +66,7 @@ final class Counts {
     List<Buckets> together = new ArrayList<>();
     for (Map.Entry<String, Buckets> facet : facets.entrySet()) {
       if (counting.unaffected().contains(facet.getKey())) {
-        Query wider =
-            search.translator(facet.getKey()).query(search.request().operator(), search.fields());
-        fill(wider, List.of(facet.getValue()));
+        fill(search.query(facet.getKey()), List.of(facet.getValue()));
       } else {
         together.add(facet.getValue());
       }
@@ -113,9 +121,8 @@ final class Counts {
     @Override
     public void collect(int document) throws IOException {
       matches++;
-      meter.count((long) WORK_OF_FACET * facets.size());
       for (Buckets facet : facets) {
-        facet.add(document);
+        meter.count(WORK_OF_FACET + facet.add(document));
       }
     }
 

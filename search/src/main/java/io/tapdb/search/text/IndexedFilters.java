@@ -29,7 +29,7 @@ record IndexedFilters(Fields fields) implements FilterPaths {
         || areRounded(path, values)) {
       return null;
     }
-    ValueQueries queries = new ValueQueries(fields);
+    ValueQueries queries = new ValueQueries(fields, () -> {});
     return switch (test.operator()) {
       case "$eq", "$in" -> queries.anyValue(path, values);
       case "$gt" -> queries.between(path, new Operator.Bound(operand, false), null);

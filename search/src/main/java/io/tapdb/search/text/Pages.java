@@ -7,6 +7,7 @@ import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.PageToken;
 import io.tapdb.document.search.text.SortKey;
 import io.tapdb.document.search.text.TextRequest;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.text.field.Keys;
 import io.tapdb.search.text.field.LuceneField;
@@ -16,14 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.lucene.search.FieldDoc;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.Sort;
 import org.apache.lucene.search.SortField;
-import org.apache.lucene.search.SortedSetSelector;
-import org.apache.lucene.search.SortedSetSortField;
-import org.apache.lucene.search.TopFieldCollector;
 import org.apache.lucene.search.TopFieldCollectorManager;
 import org.apache.lucene.util.BytesRef;
 
@@ -41,7 +38,7 @@ final class Pages implements AutoCloseable {
   private static final int HIT_BYTES = 160;
   private static final int KEY_BYTES = 96;
 
-  private final IndexSearcher searcher;
+  private final MeteredSearcher searcher;
   private final Query query;
   private final List<SortKey> keys;
   private final boolean embedded;
@@ -58,8 +55,8 @@ final class Pages implements AutoCloseable {
     this.query = query;
     keys = order.keys();
     embedded = !search.level().isRoot();
-    sort = sort(search.fields(), order.backwards());
     memory = search.scope().operation().queryMemory().part("the hits of a search");
+    sort = sort(search.fields(), order.backwards());
     long wanted = search.scope().wanted();
     size = wanted == 0 ? USUAL_FIRST_PAGE : (int) Math.min(wanted, MAX_FIRST_PAGE);
     current = order.start() == null ? null : place(order.start());
@@ -76,7 +73,7 @@ final class Pages implements AutoCloseable {
     return new Sort(all.toArray(SortField[]::new));
   }
 
-  private static SortField sortField(SortKey key, Fields fields, boolean backwards) {
+  private SortField sortField(SortKey key, Fields fields, boolean backwards) {
     boolean descending = key.descending() != backwards;
     if (key.isScore()) {
       return descending ? SortField.FIELD_SCORE : new SortField(null, SortField.Type.SCORE, true);
@@ -84,11 +81,8 @@ final class Pages implements AutoCloseable {
     if (fields.types(key.path()).stream().noneMatch(Pages::isSortable)) {
       throw Fields.notIndexedAs(key.path(), "token, number, date, boolean, objectId or uuid");
     }
-    return new SortedSetSortField(
-        fields.name(LuceneField.Kind.SORT, key.path()),
-        descending,
-        key.descending() ? SortedSetSelector.Type.MAX : SortedSetSelector.Type.MIN,
-        key.missingHighest() ? SortField.STRING_LAST : SortField.STRING_FIRST);
+    return new KeySort(
+        fields.name(LuceneField.Kind.SORT, key.path()), key, descending, memory::add);
   }
 
   private static boolean isSortable(Indexed type) {
@@ -118,13 +112,16 @@ final class Pages implements AutoCloseable {
       }
       size = (int) Math.max(size, larger);
     }
+    // the keys are charged as they are read
+    long fields = keys.stream().filter(key -> !key.isScore()).count();
+    memory.resize(size * (HIT_BYTES + fields * KEY_BYTES));
     page =
         searcher.search(query, new TopFieldCollectorManager(sort, size, current, size)).scoreDocs;
     at = 0;
     memory.resize(Stream.of(page).mapToLong(hit -> hitBytes((FieldDoc) hit)).sum());
     int scoreKey = keys.stream().map(SortKey::isScore).toList().indexOf(true);
     if (scoreKey < 0) {
-      TopFieldCollector.populateScores(page, searcher, query);
+      searcher.score(page, query);
     } else {
       for (ScoreDoc hit : page) {
         hit.score = (Float) ((FieldDoc) hit).fields[scoreKey];

@@ -45,9 +45,10 @@ final class RangeBuckets implements Buckets {
   }
 
   @Override
-  public void add(int document) throws IOException {
+  public int add(int document) throws IOException {
     int last = -1;
-    for (int i = values.advanceExact(document) ? values.docValueCount() : 0; i > 0; i--) {
+    int count = values.advanceExact(document) ? values.docValueCount() : 0;
+    for (int i = count; i > 0; i--) {
       int bucket = bucketOf(values.nextValue());
       if (bucket > last && bucket < counts.length) {
         counts[bucket]++;
@@ -55,6 +56,7 @@ final class RangeBuckets implements Buckets {
       }
     }
     others += last < 0 ? 1 : 0;
+    return count;
   }
 
   /** The last bucket that starts at or below a code. Rounding may give several the same start. */

@@ -1,38 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.document.QueryMemory;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.Level;
 import io.tapdb.document.search.text.TextRequest;
+import io.tapdb.search.cost.MeteredSearcher;
+import io.tapdb.search.cost.SearchCost;
 import io.tapdb.search.text.query.Fields;
 import io.tapdb.search.text.query.Translator;
-import org.apache.lucene.search.IndexSearcher;
+import java.io.IOException;
+import org.apache.lucene.search.Query;
 
-/**
- * One request on one snapshot of an index.
- *
- * @param memory holds the automata of its queries
- */
+/** One request on one snapshot of an index. */
 record Search(
     Translator.Index index,
     TextRequest request,
-    IndexSearcher searcher,
+    MeteredSearcher searcher,
     SearchScope scope,
-    QueryMemory.Part memory) {
+    Translator translator)
+    implements AutoCloseable {
   /** The level of its hits. */
   Level level() {
     return index.levels().at(request.scope());
   }
 
-  /** The fields of that level, for the request that now continues the search. */
+  /** The fields of that level. */
   Fields fields() {
-    return new Fields(
-        index.definition(), level(), searcher.getIndexReader(), scope.operation().meter());
+    return new Fields(index.definition(), level(), searcher.getIndexReader(), cost());
   }
 
-  /** A translator for the documents of a facet, or for the hits if that is null. */
-  Translator translator(String facet) {
-    return new Translator(index, searcher, scope, memory, facet);
+  SearchCost cost() {
+    return searcher.cost();
+  }
+
+  /** The query for the documents of a facet, or for the hits if that is null. */
+  Query query(String facet) throws IOException {
+    return translator.query(request.operator(), fields(), facet);
+  }
+
+  @Override
+  public void close() {
+    translator.close();
+    cost().close();
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Metadata;
@@ -10,18 +11,25 @@ import io.tapdb.document.search.text.Level;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.TextRequest;
 import io.tapdb.search.text.field.PathValues;
-import io.tapdb.search.text.query.Translator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.search.Explanation;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.ScoreMode;
+import org.apache.lucene.search.Weight;
 
 /**
  * The results of {@code $search} or {@code $searchMeta}. Nothing is searched before it is asked.
  */
 final class TextHits implements Hits {
+  /** As a string that grows, and in a document. */
+  private static final int COPIES_OF_DETAILS = 3;
+
   private final Search search;
   private final TextRequest request;
   private final Level level;
@@ -30,6 +38,9 @@ final class TextHits implements Hits {
   private final Counts counts;
   private final Highlights highlights;
   private long returned;
+
+  /** Explains scores; null until one is asked for. */
+  private Weight explaining;
 
   TextHits(Search search, Analyzer analyzer) throws IOException {
     this.search = search;
@@ -40,13 +51,9 @@ final class TextHits implements Hits {
           "returnStoredSource needs a storedSource in the definition of the index"
               + (level.isRoot() ? "" : ", for the field " + level.path()));
     }
-    Translator translator = search.translator(null);
-    query = translator.query(request.operator(), search.fields());
+    query = search.query(null);
     counts = new Counts(search, query);
-    highlights =
-        request.highlight() == null
-            ? null
-            : new Highlights(search, translator.highlighted(), analyzer);
+    highlights = request.highlight() == null ? null : new Highlights(search, analyzer);
     pages = new Pages(search, query);
   }
 
@@ -80,14 +87,29 @@ final class TextHits implements Hits {
         row = Metadata.SEARCH_HIGHLIGHTS.attach(row, highlights.of(hit));
       }
       if (request.scoreDetails()) {
-        search.scope().operation().meter().checkNow();
-        Explanation why = search.searcher().explain(query, pages.document());
-        row = Metadata.SEARCH_SCORE_DETAILS.attach(row, Value.of(details(why)));
+        row = withDetails(row);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return row;
+  }
+
+  private Doc withDetails(Doc row) throws IOException {
+    search.cost().check();
+    if (explaining == null) {
+      explaining = search.searcher().createWeight(query, ScoreMode.COMPLETE, 1);
+    }
+    List<LeafReaderContext> leaves = search.searcher().getLeafContexts();
+    LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(pages.document(), leaves));
+    try (QueryMemory.Part memory = search.cost().part("the details of a score")) {
+      // the description of an operator may repeat all that it contains
+      memory.resize(COPIES_OF_DETAILS * search.cost().keptBytes() * search.translator().depth());
+      Explanation why = explaining.explain(leaf, pages.document() - leaf.docBase);
+      return Metadata.SEARCH_SCORE_DETAILS.attach(row, Value.of(details(why)));
+    } finally {
+      search.cost().release();
+    }
   }
 
   private Doc part(Doc record) {
@@ -100,11 +122,12 @@ final class TextHits implements Hits {
         .doc();
   }
 
-  private static Doc details(Explanation why) {
+  private Doc details(Explanation why) {
+    search.cost().meter().pass(why.getDescription().length());
     return new DocWriter()
         .put("value", why.getValue().doubleValue())
         .put("description", why.getDescription().replace('\0', '/'))
-        .putDocs("details", Stream.of(why.getDetails()).map(TextHits::details).toList())
+        .putDocs("details", Stream.of(why.getDetails()).map(this::details).toList())
         .build();
   }
 
@@ -132,6 +155,6 @@ final class TextHits implements Hits {
   @Override
   public void close() {
     pages.close();
-    search.memory().close();
+    search.close();
   }
 }

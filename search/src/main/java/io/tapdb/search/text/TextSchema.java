@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
@@ -11,6 +10,8 @@ import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.TextRequest;
 import io.tapdb.document.search.vector.VectorQuery;
+import io.tapdb.search.cost.MeteredSearcher;
+import io.tapdb.search.cost.SearchCost;
 import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.WriterUse;
 import io.tapdb.search.text.analysis.Analysis;
@@ -32,7 +33,6 @@ import org.apache.lucene.analysis.DelegatingAnalyzerWrapper;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.search.CollectionStatistics;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.TermStatistics;
 import org.apache.lucene.search.similarities.BM25Similarity;
 import org.apache.lucene.search.similarities.BooleanSimilarity;
@@ -85,22 +85,25 @@ public final class TextSchema implements IndexSchema {
   }
 
   @Override
-  public Hits search(SearchQuery query, IndexSearcher searcher, SearchScope scope)
+  public Hits search(SearchQuery query, MeteredSearcher searcher, SearchScope scope)
       throws IOException {
     if (query instanceof VectorQuery nearest) {
-      Fields fields =
-          new Fields(
-              definition, definition.root(), searcher.getIndexReader(), scope.operation().meter());
-      return index.vectors().search(nearest, new IndexedFilters(fields), searcher, scope);
+      try (SearchCost cost = searcher.cost()) {
+        Fields fields = new Fields(definition, definition.root(), searcher.getIndexReader(), cost);
+        return index.vectors().search(nearest, new IndexedFilters(fields), searcher, scope);
+      }
     }
-    searcher.setTimeout(
-        () -> {
-          scope.operation().meter().step();
-          scope.operation().checkForInterrupt();
-          return false;
-        });
-    QueryMemory.Part memory = scope.operation().queryMemory().part("the patterns of a search");
-    return new TextHits(new Search(index, (TextRequest) query, searcher, scope, memory), analyzer);
+    Translator translator = new Translator(index, searcher, scope);
+    Search search = new Search(index, (TextRequest) query, searcher, scope, translator);
+    Hits hits = null;
+    try {
+      hits = new TextHits(search, analyzer);
+      return hits;
+    } finally {
+      if (hits == null) {
+        search.close();
+      }
+    }
   }
 
   @Override

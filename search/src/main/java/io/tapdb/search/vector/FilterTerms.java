@@ -9,6 +9,7 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.PathFilter;
+import io.tapdb.search.terms.KeyRange;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +23,6 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
-import org.apache.lucene.search.TermRangeQuery;
 import org.apache.lucene.util.BytesRef;
 
 /**
@@ -104,6 +104,6 @@ final class FilterTerms implements FilterPaths {
     BytesRef high = term(range.high());
     return Math.max(low.length, high.length) == MAX_BYTES
         ? null
-        : new TermRangeQuery(name, low, high, range.lowInclusive(), range.highInclusive());
+        : new KeyRange(name, low, high, range.lowInclusive(), range.highInclusive());
   }
 }

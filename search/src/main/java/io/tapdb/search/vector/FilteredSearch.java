@@ -2,11 +2,11 @@
 package io.tapdb.search.vector;
 
 import io.tapdb.document.QueryMemory;
-import io.tapdb.document.WorkMeter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.vector.Nearest;
 import io.tapdb.document.search.vector.VectorField;
+import io.tapdb.search.cost.MeteredSearcher;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.search.IndexSearcher;
 
 /**
  * Finds the nearest records that pass any filters.
@@ -33,18 +32,18 @@ final class FilteredSearch implements AutoCloseable {
 
   private final SegmentSearch search;
   private final Nearest nearest;
-  private final IndexSearcher searcher;
-  private final WorkMeter meter;
+  private final MeteredSearcher searcher;
   private final QueryMemory.Part memory;
   private final int documents;
   private final List<SplitFilter> filters = new ArrayList<>();
 
-  FilteredSearch(VectorField field, Nearest nearest, IndexSearcher searcher, SearchScope scope) {
+  FilteredSearch(VectorField field, Nearest nearest, MeteredSearcher searcher, SearchScope scope) {
     this.nearest = nearest;
     this.searcher = searcher;
-    this.meter = scope.operation().meter();
     this.memory = scope.operation().queryMemory().part("a vector search");
-    this.search = new SegmentSearch(field, nearest.vector(), searcher.getIndexReader(), meter);
+    this.search =
+        new SegmentSearch(
+            field, nearest.vector(), searcher.getIndexReader(), searcher.cost().meter());
     this.documents = searcher.getIndexReader().maxDoc();
   }
 
@@ -90,7 +89,7 @@ final class FilteredSearch implements AutoCloseable {
     Selection selection = selection();
     if (!nearest.isExact()) {
       long[] ids = best(nearest.candidates()).stream().mapToLong(Neighbor::recordId).toArray();
-      selection = Selection.allOf(List.of(selection, Selection.ofRecords(ids, searcher, meter)));
+      selection = Selection.allOf(List.of(selection, Selection.ofRecords(ids, searcher)));
     }
     int count = 0;
     for (LeafReaderContext leaf : searcher.getLeafContexts()) {

@@ -88,9 +88,7 @@ record NestedRoot(FieldPath path) {
       if (matching == null) {
         return null;
       }
-      Selection roots =
-          Selection.of(
-              new TermQuery(ROOT), records.searcher(), records.scope().operation().meter());
+      Selection roots = Selection.of(new TermQuery(ROOT), records.searcher());
       return leaf -> withChildren(matching.in(leaf), roots.in(leaf));
     }
 

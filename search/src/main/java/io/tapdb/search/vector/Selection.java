@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.vector;
 
-import io.tapdb.document.WorkMeter;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.RecordField;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreMode;
-import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.Weight;
+import org.apache.lucene.util.Accountable;
 import org.apache.lucene.util.FixedBitSet;
 
 /** Some of Lucene's documents. Unlike a query of Lucene, it may have any number of clauses. */
@@ -20,31 +19,28 @@ import org.apache.lucene.util.FixedBitSet;
 interface Selection {
   Selection ALL = not(leaf -> new FixedBitSet(leaf.reader().maxDoc()));
 
+  /** What a simple query and its weight take, without their states in the segments. */
+  int WEIGHT_BYTES = 256;
+
   /** A new set of those in a segment, which may include deleted ones. */
   FixedBitSet in(LeafReaderContext leaf) throws IOException;
 
-  static Selection of(Query query, IndexSearcher searcher, WorkMeter meter) throws IOException {
+  static Selection of(Query query, MeteredSearcher searcher) throws IOException {
+    long values = query instanceof Accountable set ? set.ramBytesUsed() : 0;
+    searcher
+        .cost()
+        .keep(WEIGHT_BYTES + (long) Long.BYTES * searcher.getLeafContexts().size() + values);
     Weight weight = searcher.createWeight(searcher.rewrite(query), ScoreMode.COMPLETE_NO_SCORES, 1);
-    return leaf -> {
-      FixedBitSet bits = new FixedBitSet(leaf.reader().maxDoc());
-      Scorer scorer = weight.scorer(leaf);
-      if (scorer != null) {
-        bits.or(scorer.iterator());
-      }
-      meter.pass(bits.length());
-      return bits;
-    };
+    return leaf -> searcher.matches(weight, leaf);
   }
 
   /** The documents of these records. */
-  static Selection ofRecords(long[] ids, IndexSearcher searcher, WorkMeter meter)
-      throws IOException {
+  static Selection ofRecords(long[] ids, MeteredSearcher searcher) throws IOException {
     // looking up a term takes as long as reading the ids of some fifty documents
     boolean few = ids.length < searcher.getIndexReader().maxDoc() / 50;
     return of(
         few ? RecordField.anyOf(ids) : NumericDocValuesField.newSlowSetQuery(RecordField.NAME, ids),
-        searcher,
-        meter);
+        searcher);
   }
 
   static Selection not(Selection selection) {

@@ -3,7 +3,6 @@ package io.tapdb.search.vector;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BinaryVector;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.Hits;
@@ -12,6 +11,7 @@ import io.tapdb.document.search.vector.Embedding;
 import io.tapdb.document.search.vector.Nearest;
 import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.document.search.vector.VectorQuery;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
 import java.util.HashMap;
@@ -21,7 +21,6 @@ import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.lucene104.Lucene104Codec;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.index.IndexWriterConfig;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 
 /** The vector fields of an index of either type: how they are written and searched. Thread-safe. */
@@ -75,19 +74,17 @@ public final class VectorFields {
    * @param filter the documents that may be found; null for all
    * @return a query for this searcher alone, which matches the nearest with their scores
    */
-  public Query query(Nearest nearest, Query filter, IndexSearcher searcher, SearchScope scope)
+  public Query query(Nearest nearest, Query filter, MeteredSearcher searcher, SearchScope scope)
       throws IOException {
     try (FilteredSearch search = begin(nearest, searcher, scope)) {
-      WorkMeter meter = scope.operation().meter();
       return new NeighborQuery(
-          search.documentsIn(
-              filter == null ? Selection.ALL : Selection.of(filter, searcher, meter)));
+          search.documentsIn(filter == null ? Selection.ALL : Selection.of(filter, searcher)));
     }
   }
 
   /** Runs {@code $vectorSearch} on vectors that are not nested. */
   public Hits search(
-      VectorQuery query, FilterPaths paths, IndexSearcher searcher, SearchScope scope)
+      VectorQuery query, FilterPaths paths, MeteredSearcher searcher, SearchScope scope)
       throws IOException {
     if (query.scoreMode() != null) {
       throw mistake("nestedOptions needs a path below the nestedRoot of the index");
@@ -101,7 +98,7 @@ public final class VectorFields {
   }
 
   /** Checks that a query fits its field. */
-  FilteredSearch begin(Nearest nearest, IndexSearcher searcher, SearchScope scope) {
+  FilteredSearch begin(Nearest nearest, MeteredSearcher searcher, SearchScope scope) {
     VectorField field = byPath.get(nearest.path());
     if (field == null) {
       throw mistake(nearest.path() + " is not indexed as a vector");

@@ -10,6 +10,7 @@ import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.vector.VectorDefinition;
 import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.document.search.vector.VectorQuery;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.core.KeywordAnalyzer;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.index.IndexWriterConfig;
-import org.apache.lucene.search.IndexSearcher;
 
 /** An index of the type {@code vectorSearch}. */
 public final class VectorSchema implements IndexSchema {
@@ -106,7 +106,7 @@ public final class VectorSchema implements IndexSchema {
   }
 
   @Override
-  public Hits search(SearchQuery any, IndexSearcher searcher, SearchScope scope)
+  public Hits search(SearchQuery any, MeteredSearcher searcher, SearchScope scope)
       throws IOException {
     if (!(any instanceof VectorQuery query)) {
       throw VectorFields.mistake(
@@ -120,6 +120,15 @@ public final class VectorSchema implements IndexSchema {
     if (query.asks().contains(VectorQuery.Extra.TRACE) && !scope.isExplained()) {
       throw VectorFields.mistake("explainOptions is only for an explain");
     }
+    try {
+      return nearest(query, searcher, scope);
+    } finally {
+      searcher.cost().close();
+    }
+  }
+
+  private Hits nearest(VectorQuery query, MeteredSearcher searcher, SearchScope scope)
+      throws IOException {
     if (!definition.isNested(query.nearest().path())) {
       return fields.search(query, top.filters(), searcher, scope);
     }

@@ -45,13 +45,12 @@ class BoundsTest {
         "queryString: {defaultPath: 'a', query: '" + "(".repeat(5000) + "'}", "parentheses");
     String regex = "regex: {path: 'a', allowAnalyzedField: true, query: '";
     index.refuses(regex + "((a{999}){999}){999}'}", "repeats too much");
-    index.refuses(regex + "(a?){5000}'}", "repeats too much");
-    index.refuses(regex + "(a|()){4000}'}", "repeats too much");
-    index.refuses(regex + "[acegikmoqsuwy]{19000}'}", "repeats too much");
+    index.refuses(regex + "(){2000000000}'}", "repeats too much");
+    index.refuses(regex + "(a?){9000}'}", "too complex");
     assertThat(index.matches(regex + "[a-z0-9_]{1,255}(x?){20}.*'}")).isEqualTo("1");
     index.refuses(
-        "wildcard: {path: 'a', allowAnalyzedField: true, query: '" + "*".repeat(10_000) + "'}",
-        "too many wildcards");
+        "wildcard: {path: 'a', allowAnalyzedField: true, query: '" + "*a" + "?".repeat(40) + "'}",
+        "too complex");
     index.refuses(regex + "[ab]*a[ab]{40}'}", "too complex");
   }
 

@@ -13,6 +13,7 @@ import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.TextRequest;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.index.SingleReader;
 import io.tapdb.search.schema.RecordField;
 import java.io.IOException;
@@ -33,6 +34,8 @@ import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.NoMergePolicy;
 import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.store.ByteBuffersDirectory;
 
 /**
@@ -108,10 +111,8 @@ final class TextIndex implements SearchScope, AutoCloseable {
   }
 
   Hits search(Doc request) {
-    IndexSearcher searcher = new IndexSearcher(reader);
-    searcher.setSimilarity(schema.similarity());
-    searcher.setQueryCache(null);
     try {
+      MeteredSearcher searcher = new MeteredSearcher(reader, schema.similarity(), this);
       return schema.search(TextRequest.parse(request, false), searcher, this);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -146,6 +147,28 @@ final class TextIndex implements SearchScope, AutoCloseable {
 
   List<Double> scores(String request) {
     return rows(request).stream().map(row -> Metadata.SEARCH_SCORE.of(row).float64()).toList();
+  }
+
+  Map<Long, Float> scoresByRecord(String request) {
+    Map<Long, Float> scores = new HashMap<>();
+    try (Hits hits = search(request)) {
+      while (hits.next()) {
+        Doc row = hits.row(record(hits.recordId()));
+        scores.put(hits.recordId(), (float) Metadata.SEARCH_SCORE.of(row).float64());
+      }
+    }
+    return scores;
+  }
+
+  /** The same for a query that Lucene runs by itself. */
+  Map<Long, Float> scoresByRecord(Query query) throws IOException {
+    IndexSearcher searcher = new IndexSearcher(reader);
+    searcher.setSimilarity(schema.similarity());
+    Map<Long, Float> scores = new HashMap<>();
+    for (ScoreDoc hit : searcher.search(query, records.size()).scoreDocs) {
+      scores.put(RecordField.of(reader, hit.doc), hit.score);
+    }
+    return scores;
   }
 
   Doc meta(String request) {

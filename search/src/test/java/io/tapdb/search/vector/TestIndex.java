@@ -16,6 +16,7 @@ import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.search.Schemas;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
@@ -31,7 +32,6 @@ import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.SerialMergeScheduler;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.store.ByteBuffersDirectory;
 
 /** A vector index on the heap, with the collection that it belongs to. Merges end in the write. */
@@ -114,7 +114,8 @@ final class TestIndex implements SearchScope, AutoCloseable {
     SearchQuery query = SearchSyntax.vectorQuery(argument, QueryFixture.context());
     List<Hit> found = new ArrayList<>();
     try (DirectoryReader reader = DirectoryReader.open(writer);
-        Hits hits = schema.search(query, new IndexSearcher(reader), this)) {
+        Hits hits =
+            schema.search(query, new MeteredSearcher(reader, schema.similarity(), this), this)) {
       while (hits.next()) {
         Doc row = hits.row(records.get(hits.recordId()));
         found.add(new Hit(hits.recordId(), Metadata.VECTOR_SEARCH_SCORE.of(row).float64()));

@@ -44,6 +44,19 @@ public record Shape(List<Part> parts) {
     return parts.stream().allMatch(kind::isInstance);
   }
 
+  /** How many positions its lines and rings have, and one for each other part. */
+  public int corners() {
+    int corners = 0;
+    for (Part part : parts) {
+      if (part instanceof Area area) {
+        corners += area.rings.stream().mapToInt(List::size).sum();
+      } else {
+        corners += part instanceof Track track ? track.spots.size() : 1;
+      }
+    }
+    return corners;
+  }
+
   static Shape parse(Spec spec) {
     spec.raw("crs");
     spec.raw("bbox");

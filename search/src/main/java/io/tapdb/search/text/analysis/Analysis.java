@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
+import io.tapdb.search.cost.SearchCost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.lucene.analysis.Analyzer;
-import org.apache.lucene.analysis.TokenFilter;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
+import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
+import org.apache.lucene.analysis.tokenattributes.PositionLengthAttribute;
 import org.apache.lucene.search.IndexSearcher;
 
 /**
@@ -22,53 +26,64 @@ public record Analysis(Analyzer analyzer, double growth) {
   /** The most characters, each multiplied by its growth, of one document or query. */
   public static final long BUDGET = 32L << 20;
 
+  private static final int WORK_OF_CHAR = 8;
+
+  /** A step of an analyzer may hold the whole text, in a buffer that grows. */
+  private static final int BYTES_OF_CHAR = 4;
+
   public double cost(String text) {
     return text.length() * growth;
   }
 
-  /** The tokens of a query; they end with an error if there are more than a query may have. */
-  public TokenStream ofQuery(String text) {
-    if (cost(text) > BUDGET) {
-      throw SearchError.of("the query is too long for its analyzer");
+  /** The tokens of a query; it fails if there are more than a query may have. */
+  public Tokens ofQuery(String text, SearchCost payer) {
+    Tokens tokens = first(Operator.MAX_CLAUSES + 1, text, payer);
+    if (tokens.list().size() > Operator.MAX_CLAUSES) {
+      throw new IndexSearcher.TooManyClauses();
     }
-    return new Counted(analyzer.tokenStream("", text));
+    return tokens;
   }
 
-  /** The terms of a query, in their order. */
-  public List<String> terms(String text) {
-    List<String> terms = new ArrayList<>();
-    try (TokenStream tokens = ofQuery(text)) {
-      CharTermAttribute term = tokens.addAttribute(CharTermAttribute.class);
-      tokens.reset();
-      while (tokens.incrementToken()) {
-        terms.add(term.toString());
+  /** The first tokens of a text in a query. */
+  public Tokens first(int most, String text, SearchCost payer) {
+    return paid(cost(text), payer, () -> first(most, text));
+  }
+
+  Tokens first(int most, String text) {
+    List<Tokens.Token> tokens = new ArrayList<>();
+    try (TokenStream stream = analyzer.tokenStream("", text)) {
+      CharTermAttribute term = stream.addAttribute(CharTermAttribute.class);
+      PositionIncrementAttribute step = stream.addAttribute(PositionIncrementAttribute.class);
+      PositionLengthAttribute span = stream.addAttribute(PositionLengthAttribute.class);
+      stream.reset();
+      while (tokens.size() < most && stream.incrementToken()) {
+        tokens.add(
+            new Tokens.Token(
+                term.toString(), step.getPositionIncrement(), span.getPositionLength()));
       }
-      tokens.end();
+      stream.end();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return terms;
+    return new Tokens(tokens);
   }
 
   /** A part of a term with its letters changed as in a term, but neither split nor stemmed. */
-  public String normalized(String text) {
-    return analyzer.normalize("", text).utf8ToString();
+  public String normalized(String text, SearchCost payer) {
+    double chars = Math.min(cost(text), (double) BUDGET);
+    return paid(chars, payer, () -> analyzer.normalize("", text).utf8ToString());
   }
 
-  private static final class Counted extends TokenFilter {
-    private int count;
-
-    Counted(TokenStream input) {
-      super(input);
+  /** An analyzer may read all of a text before it gives a token, and cannot be interrupted. */
+  private static <T> T paid(double chars, SearchCost payer, Supplier<T> analysis) {
+    if (chars > BUDGET) {
+      throw SearchError.of("the query is too long for its analyzer");
     }
-
-    @Override
-    public boolean incrementToken() throws IOException {
-      boolean found = input.incrementToken();
-      if (found && ++count > Operator.MAX_CLAUSES) {
-        throw new IndexSearcher.TooManyClauses();
-      }
-      return found;
+    long work = WORK_OF_CHAR * (long) chars;
+    try (QueryMemory.Part memory = payer.part("the analysis of a search's text")) {
+      memory.resize(BYTES_OF_CHAR * (long) chars);
+      payer.meter().pass((long) chars);
+      return payer.meter().call(work, analysis);
     }
   }
 }

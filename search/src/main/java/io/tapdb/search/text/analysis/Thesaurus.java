@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SynonymEntry;
+import io.tapdb.search.cost.SearchCost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -20,6 +21,11 @@ import org.apache.lucene.util.CharsRefBuilder;
 public final class Thesaurus {
   private static final int MAX_PAIRS = 1_000_000;
 
+  /** What Lucene takes while it builds its map. */
+  private static final int INPUT_BYTES = 192;
+
+  private static final int PAIR_BYTES = 12;
+
   private final Analysis analysis;
   private final SynonymMap map;
 
@@ -28,34 +34,48 @@ public final class Thesaurus {
    *
    * @throws TapdbException that names the first document that is none
    */
-  public Thesaurus(String collection, List<Doc> documents, Analysis analysis, WorkMeter meter) {
+  public Thesaurus(String collection, List<Doc> documents, Analysis analysis, SearchCost cost) {
     this.analysis = analysis;
     SynonymMap.Builder builder = new SynonymMap.Builder(true);
     long pairs = 0;
-    for (Doc document : documents) {
-      SynonymEntry entry = SynonymEntry.parse(collection, document);
-      pairs += (long) entry.input().size() * entry.synonyms().size();
-      if (pairs > MAX_PAIRS) {
-        throw SearchError.of(collection + " has more than " + MAX_PAIRS + " pairs of synonyms");
+    long bytes = 0;
+    try (QueryMemory.Part memory = cost.part("synonyms")) {
+      for (Doc document : documents) {
+        SynonymEntry entry = SynonymEntry.parse(collection, document);
+        long more = (long) entry.input().size() * entry.synonyms().size();
+        pairs += more;
+        if (pairs > MAX_PAIRS) {
+          throw SearchError.of(collection + " has more than " + MAX_PAIRS + " pairs of synonyms");
+        }
+        bytes +=
+            more * PAIR_BYTES + (long) entry.input().size() * INPUT_BYTES + 4L * document.length();
+        memory.resize(bytes);
+        List<CharsRef> outputs = phrases(entry.synonyms(), cost);
+        for (CharsRef input : phrases(entry.input(), cost)) {
+          for (CharsRef output : outputs) {
+            cost.meter().pass(input.length + output.length);
+            builder.add(input, output, false);
+          }
+        }
       }
-      List<CharsRef> outputs = phrases(entry.synonyms(), meter);
-      for (CharsRef input : phrases(entry.input(), meter)) {
-        outputs.forEach(output -> builder.add(input, output, false));
-      }
+      map = cost.meter().call(bytes, () -> build(builder));
     }
+  }
+
+  private static SynonymMap build(SynonymMap.Builder builder) {
     try {
-      map = builder.build();
+      return builder.build();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private List<CharsRef> phrases(List<String> texts, WorkMeter meter) {
+  private List<CharsRef> phrases(List<String> texts, SearchCost cost) {
     List<CharsRef> phrases = new ArrayList<>();
     for (String text : texts) {
-      meter.step();
+      cost.meter().step();
       String[] words =
-          analysis.terms(text).stream()
+          analysis.ofQuery(text, cost).terms().stream()
               .filter(word -> !word.isEmpty() && word.indexOf(SynonymMap.WORD_SEPARATOR) < 0)
               .toArray(String[]::new);
       if (words.length > 0) {
@@ -65,9 +85,13 @@ public final class Thesaurus {
     return phrases;
   }
 
-  /** The tokens of a query, as a graph with a way for each synonym. */
-  public TokenStream ofQuery(String text) {
-    TokenStream words = analysis.ofQuery(text);
+  /** What the synonyms were analyzed with, and the words of a query must be. */
+  public Analysis analysis() {
+    return analysis;
+  }
+
+  /** The words of a query, as a graph with a way for each synonym. */
+  public TokenStream widen(TokenStream words) {
     return map.fst == null ? words : new SynonymGraphFilter(words, map, false);
   }
 }

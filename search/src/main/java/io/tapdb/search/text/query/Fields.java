@@ -2,7 +2,6 @@
 package io.tapdb.search.text.query;
 
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.WorkMeter;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Level;
 import io.tapdb.document.search.text.Mapping;
@@ -10,6 +9,7 @@ import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.search.cost.SearchCost;
 import io.tapdb.search.text.field.DynamicPaths;
 import io.tapdb.search.text.field.LuceneField;
 import io.tapdb.search.text.field.Scale;
@@ -30,7 +30,7 @@ import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.util.BytesRef;
 
 /** Finds the fields that the paths of a query stand for, in one level of one index. */
-public record Fields(TextDefinition definition, Level level, IndexReader reader, WorkMeter meter) {
+public record Fields(TextDefinition definition, Level level, IndexReader reader, SearchCost cost) {
   /** A field of analyzed text. */
   public record Text(LuceneField field, Indexed.Text type) {
     public String name() {
@@ -42,7 +42,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
   public record Column(String name, Scale scale) {}
 
   public Fields in(Level other) {
-    return new Fields(definition, other, reader, meter);
+    return new Fields(definition, other, reader, cost);
   }
 
   public String name(LuceneField.Kind kind, String path) {
@@ -51,7 +51,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
 
   /** The types of a path; it fails if the index has left out values of that path. */
   public List<Indexed> types(String path) {
-    meter.step();
+    cost.meter().step();
     List<Indexed> types = level.typesAt(path);
     try {
       Term mark = new Term(LuceneField.LEFT_OUT, LuceneField.mark(level.path(), path));
@@ -90,7 +90,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
     for (LeafReaderContext leaf : reader.leaves()) {
       checkNoneLeftOut(leaf.reader(), path);
       for (FieldInfo info : leaf.reader().getFieldInfos()) {
-        meter.pass(info.name.length());
+        cost.meter().pass(info.name.length() + path.name().length());
         LuceneField field = LuceneField.parse(info.name);
         if (field != null && field.level().equals(level.path()) && path.matches(field.path())) {
           paths.add(field.path());
@@ -105,7 +105,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
     try {
       TermsEnum marks = Terms.getTerms(leaf, LuceneField.LEFT_OUT).iterator();
       for (BytesRef bytes = marks.next(); bytes != null; bytes = marks.next()) {
-        meter.pass(bytes.length);
+        cost.meter().pass(bytes.length + wildcard.name().length());
         String mark = bytes.utf8ToString();
         if (mark.startsWith(prefix) && wildcard.matches(mark.substring(prefix.length()))) {
           throw leftOut(mark.substring(prefix.length()));
@@ -132,6 +132,9 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
         } else if (path.multi() != null && !path.wildcard()) {
           throw notIndexedAs(name, "string with the multi '" + path.multi() + "'");
         }
+      }
+      if (texts.size() > Translation.MAX_TERMS) {
+        throw Translation.tooManyTerms();
       }
     }
     return texts;

@@ -8,6 +8,8 @@ import io.tapdb.document.search.text.Operator.TermPattern;
 import io.tapdb.document.search.text.Operator.Text;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SearchPath;
+import io.tapdb.search.terms.KeyRange;
+import io.tapdb.search.terms.TermAutomata;
 import java.util.List;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.queryparser.classic.ParseException;
@@ -16,7 +18,6 @@ import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.FuzzyQuery;
 import org.apache.lucene.search.Query;
-import org.apache.lucene.search.TermRangeQuery;
 import org.apache.lucene.util.BytesRef;
 
 /** Lucene's parser of query strings, with the fields and the bounds of the other operators. */
@@ -82,7 +83,7 @@ final class QueryStrings extends QueryParser {
 
   @Override
   protected Query getPrefixQuery(String field, String prefix) {
-    return getWildcardQuery(field, TermPatterns.escaped(prefix) + "*");
+    return getWildcardQuery(field, TermAutomata.escaped(prefix) + "*");
   }
 
   @Override
@@ -106,12 +107,11 @@ final class QueryStrings extends QueryParser {
         paths(field),
         each ->
             translation.counted(
-                new TermRangeQuery(
-                    each.name(), bytes(each, from), bytes(each, to), withFrom, withTo)));
+                new KeyRange(each.name(), bytes(each, from), bytes(each, to), withFrom, withTo)));
   }
 
   private BytesRef bytes(Fields.Text field, String text) {
-    return text == null ? null : new BytesRef(words.analysis(field).normalized(text));
+    return text == null ? null : words.normalized(field, text);
   }
 
   /** A group of nothing but NOT is about all documents. */

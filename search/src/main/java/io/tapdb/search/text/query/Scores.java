@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.search.text.Formula;
 import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.search.cost.SearchCost;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.DoubleBinaryOperator;
@@ -17,6 +19,9 @@ import org.apache.lucene.search.IndexSearcher;
 
 /** Computes scores from the numbers in documents. */
 final class Scores extends DoubleValuesSource {
+  /** A formula and its readers in a segment are about so much larger than its description. */
+  private static final int BYTES_OF_CHAR = 12;
+
   /** Computes the value for the documents of one segment, which come in their order. */
   private interface PerDocument {
     double of(int document) throws IOException;
@@ -29,14 +34,16 @@ final class Scores extends DoubleValuesSource {
 
   private final PerSegment computation;
   private final String description;
+  private final SearchCost cost;
 
-  private Scores(PerSegment computation, String description) {
+  private Scores(PerSegment computation, String description, SearchCost cost) {
+    this.cost = cost;
     this.computation = computation;
     this.description = description;
   }
 
   /** Scores {@code pivot / (pivot + distance)} for the nearest value of a field. */
-  static Scores closeness(Fields.Column column, double origin, double pivot) {
+  static Scores closeness(Fields.Column column, double origin, double pivot, SearchCost cost) {
     return new Scores(
         (segment, relevance) -> {
           SortedNumericDocValues values = DocValues.getSortedNumeric(segment, column.name());
@@ -49,11 +56,14 @@ final class Scores extends DoubleValuesSource {
             return best;
           };
         },
-        "pivot / (pivot + distance) with the origin " + origin + " and the pivot " + pivot);
+        "pivot / (pivot + distance) with the origin " + origin + " and the pivot " + pivot,
+        cost);
   }
 
   static Scores of(Formula formula, Fields fields) {
-    return new Scores(compile(formula, fields), formula.toString());
+    String description = formula.toString();
+    fields.cost().keep((long) BYTES_OF_CHAR * description.length());
+    return new Scores(compile(formula, fields), description, fields.cost());
   }
 
   private static PerSegment compile(Formula formula, Fields fields) {
@@ -121,12 +131,16 @@ final class Scores extends DoubleValuesSource {
 
   @Override
   public DoubleValues getValues(LeafReaderContext leaf, DoubleValues relevance) throws IOException {
+    // the length of the description stands for the size of the formula
+    WorkMeter meter = cost.meter();
+    meter.count(description.length());
     PerDocument computed = computation.in(leaf.reader(), relevance);
     return new DoubleValues() {
       private double value;
 
       @Override
       public boolean advanceExact(int document) throws IOException {
+        meter.pass(description.length());
         value = Math.min(computed.of(document), Float.MAX_VALUE);
         return true;
       }
@@ -145,6 +159,7 @@ final class Scores extends DoubleValuesSource {
 
   @Override
   public DoubleValuesSource rewrite(IndexSearcher searcher) {
+    cost.meter().step();
     return this;
   }
 

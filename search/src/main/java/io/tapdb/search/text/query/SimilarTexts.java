@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.text.Mapping;
@@ -8,63 +9,92 @@ import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.search.text.analysis.Analysis;
+import io.tapdb.search.text.analysis.Tokens;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.queries.mlt.MoreLikeThis;
+import org.apache.lucene.search.BooleanClause;
+import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermQuery;
 
 /** Translates {@code moreLikeThis}: Lucene chooses the most telling words of each field. */
-final class SimilarTexts {
-  private SimilarTexts() {}
+record SimilarTexts(Fields fields, WordQueries words, Translation translation) {
+  /** A word of a text, with its entries in Lucene's tables of frequencies and scores. */
+  private static final int WORD_COPIES = 2;
 
-  static Query translate(Operator.MoreLikeThis operator, Fields fields, WordQueries words) {
-    Map<String, List<String>> texts = new TreeMap<>();
+  Query translate(Operator.MoreLikeThis operator) {
+    Map<String, List<Value>> texts = new TreeMap<>();
     operator.like().forEach(like -> collect(Value.of(like), "", texts));
     return Queries.anyOf(
         texts.keySet(),
         path ->
             words.inFields(
                 List.of(SearchPath.of(path)),
-                field -> like(field, texts.get(path), fields, words.analysis(field))));
+                field -> translation.highlight(like(field, texts.get(path)))));
   }
 
-  private static void collect(Value value, String path, Map<String, List<String>> texts) {
+  private void collect(Value value, String path, Map<String, List<Value>> texts) {
+    fields.cost().meter().pass(path.length());
     if (value.isString()) {
-      texts.computeIfAbsent(path, unused -> new ArrayList<>()).add(value.string());
+      texts.computeIfAbsent(path, unused -> new ArrayList<>()).add(value);
+      if (texts.size() > Operator.MAX_CLAUSES) {
+        throw new IndexSearcher.TooManyClauses();
+      }
     } else if (value.isArray()) {
       value.doc().values().forEach(element -> collect(element, path, texts));
     } else if (value.isDocument() && path.length() < Mapping.MAX_PATH_CHARS) {
       for (FieldCursor field = value.doc().fields(); field.next(); ) {
         collect(field.value(), path.isEmpty() ? field.name() : path + "." + field.name(), texts);
       }
-      if (texts.size() > Operator.MAX_CLAUSES) {
-        throw new IndexSearcher.TooManyClauses();
-      }
     }
   }
 
-  private static Query like(
-      Fields.Text field, List<String> texts, Fields fields, Analysis analysis) {
-    double cost = texts.stream().mapToDouble(analysis::cost).sum();
-    if (cost > Analysis.BUDGET) {
+  private Query like(Fields.Text field, List<Value> texts) {
+    Analysis analysis = words.analysis(field);
+    if (texts.stream().mapToDouble(text -> analysis.cost(text.string())).sum() > Analysis.BUDGET) {
       throw SearchError.of("the texts of moreLikeThis are too long for their analyzer");
     }
-    fields.meter().count((long) cost);
-    try {
+    try (QueryMemory.Part memory = fields.cost().part("the words of moreLikeThis")) {
+      List<Tokens.Token> all = new ArrayList<>();
+      for (Value text : texts) {
+        Tokens tokens =
+            analysis.first(
+                MoreLikeThis.DEFAULT_MAX_NUM_TOKENS_PARSED, text.string(), fields.cost());
+        memory.add(WORD_COPIES * tokens.bytes());
+        all.addAll(tokens.list());
+      }
+      BooleanQuery chosen = choose(field.name(), new Tokens(all));
+      for (BooleanClause word : chosen) {
+        translation.countTerm(((TermQuery) word.query()).getTerm().bytes().length);
+      }
+      return chosen;
+    }
+  }
+
+  /** Lucene wants to analyze a text itself, and gets the tokens in its place. */
+  private BooleanQuery choose(String field, Tokens tokens) {
+    try (Analyzer known =
+        new Analyzer() {
+          @Override
+          protected TokenStreamComponents createComponents(String name) {
+            return new TokenStreamComponents(unread -> {}, tokens.stream());
+          }
+        }) {
       MoreLikeThis chooser = new MoreLikeThis(fields.reader());
-      chooser.setAnalyzer(analysis.analyzer());
-      chooser.setFieldNames(new String[] {field.name()});
+      chooser.setAnalyzer(known);
+      chooser.setMaxNumTokensParsed(tokens.list().size());
+      chooser.setFieldNames(new String[] {field});
       chooser.setMinTermFreq(1);
       chooser.setMinDocFreq(1);
-      return chooser.like(
-          field.name(), texts.stream().map(StringReader::new).toArray(Reader[]::new));
+      return (BooleanQuery) chooser.like(field, Reader.nullReader());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,53 +1,82 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import io.tapdb.document.QueryMemory;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.search.cost.MeteredSearcher;
+import io.tapdb.search.cost.SearchCost;
+import io.tapdb.search.terms.TermAutomata;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.text.analysis.Thesaurus;
+import io.tapdb.search.text.analysis.Tokens;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
-import org.apache.lucene.index.TermsEnum;
-import org.apache.lucene.search.AutomatonQuery;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 
-/** What the translation of one operator keeps across its parts: bounds, and terms to highlight. */
+/**
+ * What the translation of one request keeps across its parts: bounds, what several of them need,
+ * and terms to highlight.
+ */
 final class Translation {
-  /** Each builds automata, and walks the terms of its field with them. */
+  /** A phrase is one clause, however many words it has, and so is a word with its synonyms. */
+  static final int MAX_TERMS = 32 * Operator.MAX_CLAUSES;
+
+  /** Each walks the terms of its field with an automaton. */
   private static final int MAX_FUZZY_TERMS = 256;
+
+  /** A term has a query, a weight, and a state in each segment. */
+  private static final int TERM_BYTES = 512;
+
+  private static final int STATE_BYTES = 32;
+
+  private record Analyzed(Analysis analysis, String text) {}
 
   private final TextDefinition definition;
   private final Analyzers analyzers;
   private final SearchScope scope;
-  private final QueryMemory.Part memory;
+  private final SearchCost cost;
+  private final int termBytes;
+  private final TermAutomata automata;
+  private final Map<String, Thesaurus> thesauri = new HashMap<>();
+  private final Map<Analyzed, Tokens> analyzed = new HashMap<>();
   private final List<Query> highlighted = new ArrayList<>();
   private int clauses;
+  private int terms;
   private int fuzzyTerms;
 
   Translation(
-      TextDefinition definition, Analyzers analyzers, SearchScope scope, QueryMemory.Part memory) {
-    this.memory = memory;
+      TextDefinition definition, Analyzers analyzers, MeteredSearcher searcher, SearchScope scope) {
     this.definition = definition;
     this.analyzers = analyzers;
     this.scope = scope;
+    cost = searcher.cost();
+    termBytes = TERM_BYTES + STATE_BYTES * searcher.getLeafContexts().size();
+    automata = new TermAutomata(cost);
   }
 
   Analyzers analyzers() {
     return analyzers;
   }
 
+  TermAutomata automata() {
+    return automata;
+  }
+
   /** The synonyms with a name; null for no name. */
   Thesaurus thesaurus(String name) {
-    if (name == null) {
-      return null;
-    }
+    return name == null ? null : thesauri.computeIfAbsent(name, this::readThesaurus);
+  }
+
+  private Thesaurus readThesaurus(String name) {
     TextDefinition.Synonyms source = definition.synonyms().get(name);
     if (source == null) {
       throw SearchError.of("the index has no synonyms with the name \"" + name + '"');
@@ -56,14 +85,24 @@ final class Translation {
     return scope.derived(
         source.collection(),
         analysis,
-        documents ->
-            new Thesaurus(source.collection(), documents, analysis, scope.operation().meter()));
+        documents -> new Thesaurus(source.collection(), documents, analysis, cost));
   }
 
-  /** Counts the terms and the automaton of a query for text, and has it highlighted. */
+  /** A text is analyzed once, for all fields that have the same analyzer. */
+  Tokens tokens(Analysis analysis, String text) {
+    cost.meter().step();
+    return analyzed.computeIfAbsent(
+        new Analyzed(analysis, text),
+        unused -> {
+          Tokens tokens = analysis.ofQuery(text, cost);
+          cost.keep(TERM_BYTES + tokens.bytes());
+          return tokens;
+        });
+  }
+
+  /** Counts the clauses of a query for text, and has it highlighted. */
   Query counted(Query query) {
-    count(query instanceof BooleanQuery terms ? terms.clauses().size() : 1);
-    memory.add(query instanceof AutomatonQuery pattern ? pattern.ramBytesUsed() : 0);
+    count(query instanceof BooleanQuery group ? group.clauses().size() : 1);
     return highlight(query);
   }
 
@@ -74,18 +113,39 @@ final class Translation {
     }
   }
 
-  void countFuzzy() {
+  /** Counts and charges a term of this length, or another query that has no parts. */
+  void countTerm(int length) {
+    if (++terms > MAX_TERMS) {
+      throw tooManyTerms();
+    }
+    cost.keep(termBytes + 3L * length);
+  }
+
+  static RuntimeException tooManyTerms() {
+    return SearchError.of(
+        "the query has more than "
+            + MAX_TERMS
+            + " terms, once its paths, phrases and synonyms are multiplied out");
+  }
+
+  Query fuzzy(Term term, Operator.Fuzzy fuzzy) {
     if (++fuzzyTerms > MAX_FUZZY_TERMS) {
       throw SearchError.of("a query has at most " + MAX_FUZZY_TERMS + " fuzzy terms");
     }
+    return automata.fuzzy(term, fuzzy, near -> countTerm(near.bytes().length));
   }
 
-  TermsEnum metered(TermsEnum terms) {
-    return new MeteredTerms(terms, scope.operation());
+  /** Drops what only making and rewriting a query needs, so that no cursor holds on to it. */
+  void endQuery() {
+    automata.forgetFuzzyWords();
+    thesauri.clear();
+    analyzed.clear();
   }
 
   Query highlight(Query query) {
-    highlighted.add(query);
+    if (!query.equals(Queries.NONE)) {
+      highlighted.add(query);
+    }
     return query;
   }
 

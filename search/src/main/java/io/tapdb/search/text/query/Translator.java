@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import io.tapdb.document.QueryMemory;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.Level;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.vector.VectorFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.apache.lucene.queries.function.FunctionScoreQuery;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BoostQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
-import org.apache.lucene.search.FuzzyTermsEnum;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.join.ScoreMode;
@@ -26,47 +26,50 @@ import org.apache.lucene.search.join.ToParentBlockJoinQuery;
 import org.apache.lucene.util.automaton.TooComplexToDeterminizeException;
 
 /** Translates the operator of one request, and has the operators that combine others. */
-public final class Translator {
+public final class Translator implements AutoCloseable {
   /** The parts of an index that outlast its queries. */
   public record Index(
       TextDefinition definition, Analyzers analyzers, Levels levels, VectorFields vectors) {}
 
   private final Index index;
-  private final IndexSearcher searcher;
+  private final MeteredSearcher searcher;
   private final SearchScope scope;
-  private final String facet;
   private final Translation translation;
 
-  /**
-   * A translator for one operator.
-   *
-   * @param memory is charged for automata
-   * @param facet the facet whose documents are wanted, or null for the hits
-   */
-  public Translator(
-      Index index,
-      IndexSearcher searcher,
-      SearchScope scope,
-      QueryMemory.Part memory,
-      String facet) {
+  /** The queries of the operators that contain no others, which the hits and all facets share. */
+  private final IdentityHashMap<Operator, Query> leaves = new IdentityHashMap<>();
+
+  /** The facet whose query is being made, or null. */
+  private String facet;
+
+  private int depth;
+  private int deepest;
+
+  public Translator(Index index, MeteredSearcher searcher, SearchScope scope) {
     this.index = index;
     this.searcher = searcher;
     this.scope = scope;
-    this.facet = facet;
-    translation = new Translation(index.definition, index.analyzers, scope, memory);
+    translation = new Translation(index.definition, index.analyzers, searcher, scope);
   }
 
-  /** The query for the documents of a level, already rewritten for the searcher. */
-  public Query query(Operator operator, Fields fields) throws IOException {
+  /**
+   * The query for the documents of a level, already rewritten for the searcher.
+   *
+   * @param forFacet the facet whose documents are wanted, or null for the hits
+   */
+  public Query query(Operator operator, Fields fields, String forFacet) throws IOException {
+    facet = forFacet;
     try {
       return searcher.rewrite(translate(operator, fields));
     } catch (IndexSearcher.TooManyClauses tooMany) {
       throw SearchError.of(
           "the query has more than " + Operator.MAX_CLAUSES + " clauses (maxClauseCount)");
-    } catch (TooComplexToDeterminizeException | FuzzyTermsEnum.FuzzyTermsException tooComplex) {
-      throw SearchError.of("a pattern or a fuzzy term of the query is too complex");
+    } catch (TooComplexToDeterminizeException tooComplex) {
+      throw SearchError.of("the synonyms or variants of the query's words are too complex");
     } catch (IllegalArgumentException refused) {
       throw SearchError.of("the query is invalid: " + refused.getMessage());
+    } finally {
+      translation.endQuery();
     }
   }
 
@@ -75,9 +78,33 @@ public final class Translator {
     return translation.highlighted();
   }
 
+  /** How many operators lie inside each other at most. */
+  public int depth() {
+    return deepest;
+  }
+
   private Query translate(Operator operator, Fields fields) {
+    fields.cost().meter().step();
+    deepest = Math.max(deepest, ++depth);
+    Query query =
+        switch (operator) {
+          case Operator.Compound compound -> compound(compound, fields);
+          case Operator.EmbeddedDocument embedded -> embedded(embedded, fields);
+          case Operator.HasAncestor ancestor -> hasAncestor(ancestor, fields);
+          case Operator.Vector vector -> nearest(vector, fields);
+          case Operator.Weighted weighted -> weighted(weighted, fields);
+          case Operator.Computed computed -> computed(computed, fields);
+          case Operator.NotAffecting part ->
+              isIgnored(part) ? all(fields) : translate(part.operator(), fields);
+          default -> leaves.computeIfAbsent(operator, unused -> leaf(operator, fields));
+        };
+    depth--;
+    return query;
+  }
+
+  private Query leaf(Operator operator, Fields fields) {
     WordQueries words = new WordQueries(fields, translation);
-    ValueQueries values = new ValueQueries(fields);
+    ValueQueries values = new ValueQueries(fields, () -> translation.countTerm(0));
     return switch (operator) {
       case Operator.All unused -> all(fields);
       case Operator.Text text -> words.text(text);
@@ -87,7 +114,7 @@ public final class Translator {
       case Operator.QueryString text ->
           QueryStrings.translate(text, words, translation, all(fields));
       case Operator.MoreLikeThis like ->
-          translation.highlight(SimilarTexts.translate(like, fields, words));
+          new SimilarTexts(fields, words, translation).translate(like);
       case Operator.Spans spans ->
           translation.highlight(
               new SpanQueries(fields, words, translation).translate(spans.span()));
@@ -98,21 +125,22 @@ public final class Translator {
       case Operator.NearPlace near -> values.nearPlace(near);
       case Operator.GeoWithin within -> values.geoWithin(within);
       case Operator.GeoShape shape -> values.geoShape(shape);
-      case Operator.Compound compound -> compound(compound, fields);
-      case Operator.EmbeddedDocument embedded -> embedded(embedded, fields);
-      case Operator.HasAncestor ancestor -> hasAncestor(ancestor, fields);
-      case Operator.Vector vector -> nearest(vector, fields);
-      case Operator.Weighted weighted -> {
-        Query query = translate(weighted.operator(), fields);
-        yield new BoostQuery(
-            weighted.constant() ? new ConstantScoreQuery(query) : query, weighted.weight());
-      }
-      case Operator.Computed computed ->
-          new FunctionScoreQuery(
-              translate(computed.operator(), fields), Scores.of(computed.formula(), fields));
-      case Operator.NotAffecting part ->
-          isIgnored(part) ? all(fields) : translate(part.operator(), fields);
+      default -> throw new AssertionError(operator + " contains other operators");
     };
+  }
+
+  private Query weighted(Operator.Weighted weighted, Fields fields) {
+    Query query = translate(weighted.operator(), fields);
+    return new BoostQuery(
+        weighted.constant() ? new ConstantScoreQuery(query) : query, weighted.weight());
+  }
+
+  /** A facet needs no scores. */
+  private Query computed(Operator.Computed computed, Fields fields) {
+    Query query = translate(computed.operator(), fields);
+    return facet == null
+        ? new FunctionScoreQuery(query, Scores.of(computed.formula(), fields))
+        : query;
   }
 
   private Query all(Fields fields) {
@@ -190,5 +218,11 @@ public final class Translator {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Gives back the memory of the automata. */
+  @Override
+  public void close() {
+    translation.automata().close();
   }
 }

@@ -9,6 +9,7 @@ import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.document.search.text.Shape;
 import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.search.terms.KeyRange;
 import io.tapdb.search.text.field.Geometries;
 import io.tapdb.search.text.field.Keys;
 import io.tapdb.search.text.field.LuceneField;
@@ -16,6 +17,7 @@ import io.tapdb.search.text.field.Scale;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.lucene.document.LatLonPoint;
 import org.apache.lucene.document.LatLonShape;
 import org.apache.lucene.document.LongField;
@@ -32,10 +34,23 @@ import org.apache.lucene.util.BytesRef;
 
 /** Translates the operators that compare whole values. All but {@code near} score with one. */
 public final class ValueQueries {
-  private final Fields fields;
+  /** A value in a set, and while that is sorted. */
+  private static final int VALUE_BYTES = 16;
 
-  public ValueQueries(Fields fields) {
+  private static final int KEY_BYTES = 64;
+
+  /** A corner of a shape, with its edge in Lucene's tree. */
+  private static final int CORNER_BYTES = 128;
+
+  private static final int WORK_OF_VALUE = 32;
+
+  private final Fields fields;
+  private final Runnable counter;
+
+  /** The counter runs for each query that an operator's paths lead to, and may throw. */
+  public ValueQueries(Fields fields, Runnable counter) {
     this.fields = fields;
+    this.counter = counter;
   }
 
   /**
@@ -55,7 +70,11 @@ public final class ValueQueries {
                   if (found == null && needed != null && !path.wildcard()) {
                     throw Fields.notIndexedAs(name, needed);
                   }
-                  return found == null ? Queries.NONE : found;
+                  if (found == null) {
+                    return Queries.NONE;
+                  }
+                  counter.run();
+                  return found;
                 }));
   }
 
@@ -70,26 +89,46 @@ public final class ValueQueries {
   /** Matches any of some values of one kind; null if the path lacks a type for that kind. */
   public Query anyValue(String path, List<Value> values) {
     ValueKind kind = ValueKind.of(values.getFirst());
-    fields.meter().count(values.size() * 32L);
     if (kind == ValueKind.NUMBER || kind == ValueKind.DATE) {
       Fields.Column column = fields.column(path, kind);
       if (column == null) {
         return null;
       }
       Scale scale = column.scale();
-      long[] codes = values.stream().filter(scale::has).mapToLong(scale::encode).toArray();
-      return codes.length == 1
-          ? LongField.newExactQuery(column.name(), codes[0])
-          : LongField.newSetQuery(column.name(), codes);
+      return built(
+          values.size(),
+          (long) values.size() * VALUE_BYTES,
+          () -> {
+            long[] codes = values.stream().filter(scale::has).mapToLong(scale::encode).toArray();
+            return codes.length == 1
+                ? LongField.newExactQuery(column.name(), codes[0])
+                : LongField.newSetQuery(column.name(), codes);
+          });
     }
     Function<Value, BytesRef> keys = keys(path, kind);
     if (keys == null) {
       return null;
     }
     String field = fields.name(LuceneField.Kind.KEY, path);
-    return values.size() == 1
-        ? new TermQuery(new Term(field, keys.apply(values.getFirst())))
-        : new TermInSetQuery(field, values.stream().map(keys).toList());
+    return built(
+        values.size(),
+        values.stream().mapToLong(value -> (long) KEY_BYTES + value.length()).sum(),
+        () ->
+            values.size() == 1
+                ? new TermQuery(new Term(field, keys.apply(values.getFirst())))
+                : new TermInSetQuery(field, values.stream().map(keys).toList()));
+  }
+
+  /** Charges a query of any size, for which Lucene sorts so many values or corners. */
+  private Query built(int values, long bytes, Supplier<Query> query) {
+    fields.cost().keep(bytes);
+    return fields.cost().meter().call((long) WORK_OF_VALUE * values, query);
+  }
+
+  private Query ofShape(Shape shape, Supplier<Query> query) {
+    int corners = shape.corners();
+    fields.cost().comparesWith(corners);
+    return built(corners, (long) corners * CORNER_BYTES, query);
   }
 
   private Function<Value, BytesRef> keys(String path, ValueKind kind) {
@@ -142,12 +181,17 @@ public final class ValueQueries {
     if (keys == null) {
       return null;
     }
+    fields.cost().keep(length(lower) + length(upper));
     return new KeyRange(
         fields.name(LuceneField.Kind.KEY, path),
         lower == null ? Keys.beforeKind(keys.apply(sample)) : keys.apply(lower.value()),
         upper == null ? Keys.afterKind(keys.apply(sample)) : keys.apply(upper.value()),
         lower != null && lower.inclusive(),
         upper != null && upper.inclusive());
+  }
+
+  private static long length(Operator.Bound bound) {
+    return bound == null ? 0 : bound.value().length();
   }
 
   Query exists(Operator.Exists exists) {
@@ -167,7 +211,8 @@ public final class ValueQueries {
           Value origin = near.origin();
           double at = origin.isNumber() ? Numbers.toDouble(origin) : (double) origin.int64();
           return new FunctionScoreQuery(
-              new FieldExistsQuery(column.name()), Scores.closeness(column, at, near.pivot()));
+              new FieldExistsQuery(column.name()),
+              Scores.closeness(column, at, near.pivot(), fields.cost()));
         });
   }
 
@@ -184,7 +229,12 @@ public final class ValueQueries {
     LatLonGeometry[] area = Geometries.of(within.shape());
     return atPoints(
         within.paths(),
-        field -> LatLonPoint.newGeometryQuery(field, ShapeField.QueryRelation.INTERSECTS, area));
+        field ->
+            ofShape(
+                within.shape(),
+                () ->
+                    LatLonPoint.newGeometryQuery(
+                        field, ShapeField.QueryRelation.INTERSECTS, area)));
   }
 
   private Query atPoints(List<SearchPath> paths, Function<String, Query> query) {
@@ -207,8 +257,11 @@ public final class ValueQueries {
         path ->
             fields.types(path).contains(new Indexed.Geo(true))
                 ? new ConstantScoreQuery(
-                    LatLonShape.newGeometryQuery(
-                        fields.name(LuceneField.Kind.SHAPE, path), relation, geometries))
+                    ofShape(
+                        shape.shape(),
+                        () ->
+                            LatLonShape.newGeometryQuery(
+                                fields.name(LuceneField.Kind.SHAPE, path), relation, geometries)))
                 : null);
   }
 }

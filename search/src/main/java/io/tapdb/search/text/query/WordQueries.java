@@ -6,34 +6,33 @@ import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SearchPath;
+import io.tapdb.search.terms.TermAutomata;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.text.analysis.AutocompleteGrams;
 import io.tapdb.search.text.analysis.Thesaurus;
 import io.tapdb.search.text.field.LuceneField;
-import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.lucene.analysis.FilteringTokenFilter;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.synonym.word2vec.TermAndBoost;
+import org.apache.lucene.analysis.tokenattributes.TermToBytesRefAttribute;
 import org.apache.lucene.index.Term;
-import org.apache.lucene.index.Terms;
-import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
-import org.apache.lucene.search.FuzzyQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
-import org.apache.lucene.util.AttributeSource;
+import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.QueryBuilder;
 
 /** Translates the operators that look for words in analyzed text. */
 final class WordQueries {
-  /** A longer term must match exactly, because its automaton would be large. */
+  /** A longer term must match exactly. */
   private static final int MAX_FUZZY_CHARS = 255;
 
   private final Fields fields;
@@ -88,8 +87,16 @@ final class WordQueries {
   }
 
   private TokenStream tokens(Fields.Text field, String query, Thesaurus synonyms) {
-    fields.meter().count(query.length());
-    return synonyms == null ? analysis(field).ofQuery(query) : synonyms.ofQuery(query);
+    return synonyms == null
+        ? translation.tokens(analysis(field), query).stream()
+        : synonyms.widen(translation.tokens(synonyms.analysis(), query).stream());
+  }
+
+  /** A text as one term of a field, which is counted. */
+  BytesRef normalized(Fields.Text field, String text) {
+    String normal = analysis(field).normalized(text, fields.cost());
+    translation.countTerm(normal.length());
+    return new BytesRef(normal);
   }
 
   static void needPositions(Fields.Text field) {
@@ -106,10 +113,16 @@ final class WordQueries {
         operator.paths(),
         operator.patterns(),
         (field, pattern) -> {
-          fields.meter().count(pattern.length() * 256L);
+          translation.countTerm(pattern.length());
+          Analysis analysis = analysis(field);
+          TermAutomata automata = translation.automata();
           return operator.regex()
-              ? TermPatterns.regex(field.name(), pattern, translation)
-              : TermPatterns.wildcard(field.name(), pattern, analysis(field), translation);
+              ? automata.regex(field.name(), pattern)
+              : automata.wildcard(
+                  field.name(),
+                  pattern,
+                  text -> analysis.normalized(text, fields.cost()),
+                  analysis);
         });
   }
 
@@ -134,12 +147,15 @@ final class WordQueries {
     }
     String field = fields.name(LuceneField.Kind.AUTOCOMPLETE, operator.path());
     Function<String, Query> gram =
-        text -> term(new Term(field, AutocompleteGrams.longest(text, type)), operator.fuzzy());
+        text -> {
+          String longest = AutocompleteGrams.longest(text, type);
+          translation.countTerm(longest.length());
+          return term(new Term(field, longest), operator.fuzzy());
+        };
     return Queries.anyOf(
         operator.queries(),
         query -> {
-          fields.meter().count(query.length());
-          List<String> words = analyzers.words(type).terms(query);
+          List<String> words = translation.tokens(analyzers.words(type), query).terms();
           if (words.isEmpty()) {
             return Queries.NONE;
           }
@@ -165,17 +181,9 @@ final class WordQueries {
   }
 
   Query term(Term term, Operator.Fuzzy fuzzy) {
-    if (fuzzy == null || term.text().length() > MAX_FUZZY_CHARS) {
-      return new TermQuery(term);
-    }
-    translation.countFuzzy();
-    return new FuzzyQuery(
-        term, fuzzy.maxEdits(), fuzzy.prefixLength(), fuzzy.maxExpansions(), true) {
-      @Override
-      protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes) throws IOException {
-        return translation.metered(super.getTermsEnum(terms, attributes));
-      }
-    };
+    return fuzzy == null || term.text().length() > MAX_FUZZY_CHARS
+        ? new TermQuery(term)
+        : translation.fuzzy(term, fuzzy);
   }
 
   /** Lucene's builder, which knows what graphs of tokens mean, for one field. */
@@ -201,6 +209,13 @@ final class WordQueries {
           createFieldQuery(tokens, BooleanClause.Occur.MUST, field, true, slop), Queries.NONE);
     }
 
+    /** Lucene calls this again for each way through a graph, of which there may be many. */
+    @Override
+    protected Query createFieldQuery(
+        TokenStream tokens, BooleanClause.Occur each, String name, boolean quoted, int slop) {
+      return super.createFieldQuery(new Counted(tokens), each, name, quoted, slop);
+    }
+
     @Override
     protected Query newTermQuery(Term term, float boost) {
       return term(term, fuzzy);
@@ -211,6 +226,20 @@ final class WordQueries {
       return fuzzy == null
           ? super.newSynonymQuery(name, terms)
           : Queries.anyOf(List.of(terms), each -> term(new Term(name, each.term()), fuzzy));
+    }
+  }
+
+  private final class Counted extends FilteringTokenFilter {
+    private final TermToBytesRefAttribute term = getAttribute(TermToBytesRefAttribute.class);
+
+    Counted(TokenStream tokens) {
+      super(tokens);
+    }
+
+    @Override
+    protected boolean accept() {
+      translation.countTerm(term.getBytesRef().length);
+      return true;
     }
   }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Commons Codec fails this test, existing indexes have to be built again after the upgrade.
  */
 class PinnedTokensTest {
+  private static final int ALL = Integer.MAX_VALUE;
   private static final String SAMPLE =
       """
       The Children's 3.5 running-shoes, Häuser, l'été, niños, città, İstanbul'da, książki, böckerna,
@@ -28,8 +29,9 @@ class PinnedTokensTest {
     String definition = "{mappings: {}, analyzers: [{name: 'own', " + analyzer + "}]}";
     try (Analyzers analyzers =
         new Analyzers(TextDefinition.parse(Json.parse(definition)).analyzers())) {
-      String first = String.join(",", analyzers.named("own").terms(text));
-      assertThat(String.join(",", analyzers.named("own").terms(text))).isEqualTo(first);
+      String first = String.join(",", analyzers.named("own").first(ALL, text).terms());
+      assertThat(String.join(",", analyzers.named("own").first(ALL, text).terms()))
+          .isEqualTo(first);
       return first;
     }
   }
@@ -38,11 +40,17 @@ class PinnedTokensTest {
   void builtInAnalyzers() {
     StringBuilder sums = new StringBuilder();
     try (Analyzers analyzers = new Analyzers(Map.of())) {
-      assertThat(analyzers.named("lucene.english").terms(SAMPLE))
+      assertThat(analyzers.named("lucene.english").first(ALL, SAMPLE).terms())
           .startsWith("children", "3.5", "run", "shoe");
       for (String name : AnalyzerNames.BUILT_IN) {
         CRC32 sum = new CRC32();
-        sum.update(analyzers.named(name).terms(SAMPLE).toString().getBytes(StandardCharsets.UTF_8));
+        sum.update(
+            analyzers
+                .named(name)
+                .first(ALL, SAMPLE)
+                .terms()
+                .toString()
+                .getBytes(StandardCharsets.UTF_8));
         sums.append(name.replace("lucene.", "")).append('=');
         sums.append(Long.toHexString(sum.getValue())).append(' ');
       }
@@ -148,7 +156,9 @@ class PinnedTokensTest {
     Indexed.Autocomplete type =
         new Indexed.Autocomplete(AnalyzerNames.STANDARD, grams, 2, 4, true, Indexed.Scoring.BM25);
     try (Analyzers analyzers = new Analyzers(Map.of())) {
-      assertThat(String.join(",", analyzers.grams(type).terms("Àbc, de")).replace(' ', '_'))
+      assertThat(
+              String.join(",", analyzers.grams(type).first(ALL, "Àbc, de").terms())
+                  .replace(' ', '_'))
           .isEqualTo(terms);
     }
   }

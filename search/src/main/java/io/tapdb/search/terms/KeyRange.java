@@ -1,33 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.search.text.query;
+package io.tapdb.search.terms;
 
 import java.io.IOException;
-import java.util.Objects;
 import org.apache.lucene.index.FilteredTermsEnum;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
-import org.apache.lucene.search.MultiTermQuery;
-import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.search.TermRangeQuery;
 import org.apache.lucene.util.AttributeSource;
 import org.apache.lucene.util.BytesRef;
 
 /**
  * Matches the terms between two keys. Lucene's {@link TermRangeQuery} builds an automaton for that,
- * which fails for keys of more than a thousand bytes.
+ * with up to a kilobyte for each of their bytes.
  */
-final class KeyRange extends MultiTermQuery {
+public final class KeyRange extends TermFamily {
+  private record Bounds(BytesRef from, BytesRef to, boolean withFrom, boolean withTo) {
+    @Override
+    public String toString() {
+      return "a range";
+    }
+  }
+
   private final BytesRef from;
   private final BytesRef to;
   private final boolean withFrom;
   private final boolean withTo;
 
-  KeyRange(String field, BytesRef from, BytesRef to, boolean withFrom, boolean withTo) {
-    super(field, CONSTANT_SCORE_BLENDED_REWRITE);
-    this.from = from;
+  /** A key that is null leaves its end open. */
+  public KeyRange(String field, BytesRef from, BytesRef to, boolean withFrom, boolean withTo) {
+    super(field, new Bounds(from, to, withFrom, withTo), CONSTANT_SCORE_BLENDED_REWRITE);
+    this.from = from == null ? new BytesRef() : from;
     this.to = to;
-    this.withFrom = withFrom;
+    this.withFrom = withFrom || from == null;
     this.withTo = withTo;
+  }
+
+  @Override
+  public boolean has(BytesRef term) {
+    return term.compareTo(from) >= (withFrom ? 0 : 1) && !isBeyond(term);
+  }
+
+  private boolean isBeyond(BytesRef term) {
+    return to != null && term.compareTo(to) >= (withTo ? 1 : 0);
   }
 
   @Override
@@ -39,31 +53,11 @@ final class KeyRange extends MultiTermQuery {
 
       @Override
       protected AcceptStatus accept(BytesRef term) {
-        if (term.compareTo(to) >= (withTo ? 1 : 0)) {
+        if (isBeyond(term)) {
           return AcceptStatus.END;
         }
         return withFrom || !term.equals(from) ? AcceptStatus.YES : AcceptStatus.NO;
       }
     };
-  }
-
-  @Override
-  public void visit(QueryVisitor visitor) {
-    visitor.visitLeaf(this);
-  }
-
-  @Override
-  public String toString(String defaultField) {
-    return field + " in a range";
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return this == other;
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hash(field, from, to);
   }
 }
