@@ -43,6 +43,9 @@ class KnownOverloadsTest {
   private static final Set<Integer> ACCEPTED =
       Set.of(0, 15, 146, 241, 388, 402, 433, 10334, 11000, 40099);
 
+  /** All errors of searches have one code. */
+  private static final String LIMIT_OF_SEARCH = "the query has more than";
+
   private static final int TIMED_OUT = 50;
 
   @TempDir private Path directory;
@@ -145,6 +148,7 @@ class KnownOverloadsTest {
           .allMatch(
               answer ->
                   ACCEPTED.contains(answer.code())
+                      || answer.message().contains(LIMIT_OF_SEARCH)
                       || (answer.code() == TIMED_OUT && overload.mayTimeOut()));
       return bystander.waits();
     } catch (RuntimeException | AssertionError failure) {

@@ -5,6 +5,8 @@ import io.tapdb.acceptance.overload.Manner.Protocol;
 import io.tapdb.acceptance.overload.Manner.Reading;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A load that once ended or stalled a node.
@@ -25,6 +27,10 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
       "{insert: 'c', documents: [<list 1000|{a: #}>]}, " + indexes(1, "a: 1");
   private static final String NUMBERED = "{insert: 'c', documents: [<list 40000|{n: #}>]}";
   private static final String WIDE = "{insert: 'c', documents: [{<list 50000|f#: #>}]}";
+  private static final String SYLLABLES =
+      IntStream.range(0, 245)
+          .mapToObj(i -> Character.toString(0xAC00 + 37 * i))
+          .collect(Collectors.joining());
   private static final String QUEUE_ROUNDS =
       """
       <list 300|{insert: 'c', documents: [{n: #}]},
@@ -106,6 +112,21 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                           {$project: {s: {$reduce: {input: {$range: [0, 16]},
                             initialValue: '<text 240|\\u0001>\\u0416',
                             in: {$concat: ['$$value', '$$value']}}}}}""")))),
+          of(
+              "long fuzzy words with highlights",
+              searchable("{s: 'red kettle'}"),
+              fourAtOnce(
+                  search(
+                      "text: {path: 's', fuzzy: {}, query: 'kettle<text 30| #" + SYLLABLES + ">'}",
+                      "highlight: {path: 's'}"))),
+          of(
+              "phrases of a million words",
+              searchable("{s: 'x x'}"),
+              fourAtOnce(search("phrase: {path: 's', query: [<list 1000|'#<text 1000| x>'>]}"))),
+          of(
+              "a large set on a thousand paths",
+              searchable("{n: 1}"),
+              fourAtOnce(search("in: {path: [<list 1000|'n'>], value: [<list 200000|#>]}"))),
           of(
               "views that branch",
               """
@@ -207,6 +228,15 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               insert("{<list 5000|f#: #>}") + ", " + indexes(1, "'$**': 1"),
               find("<list 5000|f#: #>")),
           of(
+              "a search for many patterns",
+              searchable("{s: 'a'}"),
+              search(
+                  "regex: {path: 's', allowAnalyzedField: true, query: [<list 1000|'(a?){1500}#'>]}")),
+          of(
+              "a search for a long sloppy phrase",
+              searchable("{s: '<text 100000|x >'}"),
+              search("phrase: {path: 's', slop: 1000, query: '<text 500|x >'}")),
+          of(
               "a queue after many deletes",
               "<list 2|" + NUMBERED + ", {delete: 'c', deletes: [{q: {}, limit: 0}]}>",
               QUEUE_ROUNDS),
@@ -229,7 +259,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               {compact: 'd0', force: true}"""));
 
   private static final Pattern ENDLESS =
-      Pattern.compile("views .*|\\$all .*|a wide (filter|\\S+s|schema)");
+      Pattern.compile("views .*|\\$all .*|a wide (filter|\\S+s|schema)|a search for .*");
 
   /** Whether it runs for many seconds, as it does in MongoDB. */
   boolean isEndless() {
@@ -253,6 +283,10 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
     return new Client(Manner.PLAIN, new Recipe(commands));
   }
 
+  private static Client fourAtOnce(String commands) {
+    return new Client(new Manner(Protocol.WIRE, Reading.AT_ONCE, 4, 1), new Recipe(commands));
+  }
+
   private static Client unread(Protocol protocol, int connections, int calls, String collection) {
     return new Client(
         new Manner(protocol, Reading.NEVER, connections, calls),
@@ -268,6 +302,15 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
     return "{insert: 'c', documents: ["
         + String.join("]}, {insert: 'c', documents: [", documents)
         + "]}";
+  }
+
+  private static String searchable(String documents) {
+    return insert(documents)
+        + ", {createSearchIndexes: 'c', indexes: [{definition: {mappings: {dynamic: true}}}]}";
+  }
+
+  private static String search(String... options) {
+    return pipeline("c", "{$search: {" + String.join(", ", options) + "}}");
   }
 
   private static String find(String conditions) {

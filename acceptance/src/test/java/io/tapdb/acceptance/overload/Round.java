@@ -50,6 +50,22 @@ final class Round {
           {insert: 'series', documents: [<list 2000|{t: {$date: #000}, k: 1, n: #, a: [#, 7]}>,
             <list 50|{t: {$date: #000}, k: #, n: #, <list 1000|f#: #>}>,
             <list 3|{t: {$date: #000}, k: 2, n: #, s: '<text 1000000|x>'}>]},
+          {insert: 'texts', documents: [
+            <list 1000|{s: 'word# word#+ x. Word1', k: 'k#', n: #, v: [#, 1], r: [{s: 'word#'}, {s: 'x'}],
+              g: {type: 'Point', coordinates: [#e-2, 1]}}>,
+            {s: '<text 50000|x >'}, {s: '<text 10000|Word# x. >', k: [<list 5000|'k#'>]},
+            {s: [<list 5000|'x'>], r: [<list 1000|{s: 'x word#'}>]}, {<list 300|f#: 'x word#'>},
+            <list 50|{s: 'x', k: '#<text 8000|x>'}>]},
+          {insert: 'alike', documents: [{mappingType: 'equivalent', synonyms: [<list 100|'word#'>]},
+            {mappingType: 'equivalent', synonyms: ['x', 'x x', 'x word1 x']}]},
+          {createSearchIndexes: 'texts', indexes: [{name: 'default', definition: {
+            mappings: {dynamic: true, fields: {s: [{type: 'string'}, {type: 'autocomplete', maxGrams: 6}],
+              k: {type: 'token'}, g: {type: 'geo', indexShapes: true},
+              r: {type: 'embeddedDocuments', dynamic: true}}},
+            synonyms: [{name: 'alike', analyzer: 'lucene.standard', source: {collection: 'alike'}}]}},
+            {name: 'v', type: 'vectorSearch', definition: {fields: [{type: 'filter', path: 'k'},
+              {type: 'filter', path: 'n'},
+              {type: 'vector', path: 'v', numDimensions: 2, similarity: 'euclidean'}]}}]},
           {fsync: 1, $db: 'admin'},
           {create: 'tree0', viewOn: 'deep'},
           <list 12|{create: 'tree#+', viewOn: 'tree#', pipeline: [{$unionWith: 'tree#'}]}>""");
