@@ -36,11 +36,13 @@ class MovingDocumentsTest {
   /** Of 400 documents, the first 60 have {@code x: 1}. */
   private void fill(String... keys) {
     engine = new TestEngine();
-    String text =
-        "{_id: %1$d, state: 5, due: %1$d, x: %2$d, at: [%1$d, 0], words: '%3$s one two', n: 0}";
     engine.insert(
         IntStream.range(0, 400)
-            .mapToObj(i -> Json.parse(text.formatted(i, i < 60 ? 1 : 0, i < 60 ? "due" : "paid")))
+            .mapToObj(
+                i ->
+                    "{_id: %1$d, state: 5, due: %1$d, x: %2$d, at: [%1$d, 0], words: '%3$s one two', n: 0}"
+                        .formatted(i, i < 60 ? 1 : 0, i < 60 ? "due" : "paid"))
+            .map(Json::parse)
             .toList());
     Stream.of(keys).forEach(key -> engine.createIndex("{key: " + key + "}"));
   }

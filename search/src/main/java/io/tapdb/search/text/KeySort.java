@@ -51,7 +51,7 @@ final class KeySort extends SortedSetSortField {
         };
       }
 
-      /** A better key takes the place of another, so there is at most one for each hit. */
+      // a better key takes the place of another, so there is at most one for each hit
       private void charge(int length) {
         read += length;
         longest = Math.max(longest, length);
