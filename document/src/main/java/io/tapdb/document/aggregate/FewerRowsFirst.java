@@ -26,7 +26,7 @@ final class FewerRowsFirst implements RewriteRule {
     if (!passes) {
       return null;
     }
-    return List.of(second instanceof Sort sort ? sort.early() : second, first);
+    return List.of(second instanceof Sort sort ? sort.rearranged() : second, first);
   }
 
   private static boolean readsRandomValue(Stage stage, WorkMeter meter) {

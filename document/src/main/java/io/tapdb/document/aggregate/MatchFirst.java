@@ -27,7 +27,7 @@ final class MatchFirst implements RewriteRule {
       return List.of(first);
     }
     if (first instanceof Sort sort) {
-      return sort.limit() == 0 ? List.of(new Match(match.filter()), sort) : null;
+      return sort.limit() == 0 ? List.of(new Match(match.filter()), sort.rearranged()) : null;
     }
     if (onlyChangesRows(first) && normal == Always.FALSE) {
       return List.of(match, first);

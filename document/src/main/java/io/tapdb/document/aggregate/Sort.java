@@ -31,9 +31,9 @@ record Sort(SortPattern pattern, long limit) implements Stage {
     return new Sort(pattern, limit == 0 ? count : Math.min(limit, count));
   }
 
-  /** The same sort after it has moved before another stage. */
-  Sort early() {
-    return new Sort(pattern.early(), limit);
+  /** The same sort after it has changed places with another stage. */
+  Sort rearranged() {
+    return new Sort(pattern.rearranged(), limit);
   }
 
   boolean hasPattern(SortPattern other) {

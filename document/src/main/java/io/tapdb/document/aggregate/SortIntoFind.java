@@ -46,7 +46,7 @@ final class SortIntoFind {
     } else {
       rest.remove(at);
     }
-    rest.addAll(0, List.of(new Match(find.filter()), new Sort(sort.pattern().early(), 0)));
+    rest.addAll(0, List.of(new Match(find.filter()), new Sort(sort.pattern().rearranged(), 0)));
     PushedDownFind sorted = PushedDownFind.of(PipelineOptimizer.arrange(rest, meter));
     return ordered.test(sorted) ? sorted : find;
   }

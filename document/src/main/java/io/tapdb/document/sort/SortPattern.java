@@ -45,16 +45,16 @@ public final class SortPattern {
   /** Adds computed fields to a document before its key is taken; null if there are none. */
   private final UnaryOperator<Doc> computed;
 
-  private final boolean early;
+  private final boolean rearranged;
 
   private SortPattern(List<Part> parts, Collation collation) {
     this(parts, collation, null, false);
   }
 
   private SortPattern(
-      List<Part> parts, Collation collation, UnaryOperator<Doc> computed, boolean early) {
+      List<Part> parts, Collation collation, UnaryOperator<Doc> computed, boolean rearranged) {
     this.computed = computed;
-    this.early = early;
+    this.rearranged = rearranged;
     this.collation = collation;
     this.parts = List.copyOf(parts);
     List<FieldPath> paths = new ArrayList<>(parts.size());
@@ -108,13 +108,13 @@ public final class SortPattern {
     return pattern.isEmpty() ? new SortPattern(List.of(), collation) : parse(pattern, collation);
   }
 
-  /** The same pattern for a sort that runs before stages behind which it was written. */
-  public SortPattern early() {
+  /** The same pattern for a sort that does not run where it was written in its pipeline. */
+  public SortPattern rearranged() {
     return new SortPattern(parts, collation, computed, true);
   }
 
-  public boolean isEarly() {
-    return early;
+  public boolean isRearranged() {
+    return rearranged;
   }
 
   private static Part byField(String name, boolean descending) {
@@ -161,7 +161,7 @@ public final class SortPattern {
 
   /** The order that documents would have after a change. */
   public SortPattern after(UnaryOperator<Doc> change) {
-    return new SortPattern(parts, collation, change, early);
+    return new SortPattern(parts, collation, change, rearranged);
   }
 
   /** Whether it was made by {@link #after}. */

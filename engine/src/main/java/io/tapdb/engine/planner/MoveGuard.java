@@ -112,7 +112,7 @@ record MoveGuard(QuerySpec spec, Filter written, boolean ofTimeSeries, boolean h
    * rewrite of the filter or of the pipeline.
    */
   private boolean isOrderOfMongoDb(PlanNode step) {
-    if (ofTimeSeries || hasChoice || spec.sort().isEarly()) {
+    if (ofTimeSeries || hasChoice || spec.sort().isRearranged()) {
       return false;
     }
     return step.inputs().isEmpty()
@@ -120,31 +120,35 @@ record MoveGuard(QuerySpec spec, Filter written, boolean ofTimeSeries, boolean h
         : step.inputs().stream().allMatch(this::isOrderOfMongoDb);
   }
 
+  /** MongoDB proves less than TapDB about which keys an index has, and which are constant. */
   private boolean givesOrderAsWritten(IndexEntry index) {
-    if ((index.isPartial() || index.sparse()) && spec.filter() != written) {
+    if (index.isPartial() || index.sparse() || !index.collation().equals(spec.collation())) {
       return false;
     }
-    int last = 0;
-    for (SortPattern.Part part : spec.sort().parts()) {
-      last = Math.max(last, IndexField.holding(part.path(), index.fields()));
+    List<IndexField> fields = index.fields();
+    List<SortPattern.Part> parts = spec.sort().parts();
+    int first = IndexField.holding(parts.getFirst().path(), fields);
+    if (first < 0) {
+      return false;
     }
-    for (IndexField field : index.fields().subList(0, last)) {
-      String path = field.path().text();
-      if (!hasCondition(written, path)
-          && spec.sort().parts().stream().noneMatch(part -> part.path().text().equals(path))) {
+    boolean forward = fields.get(first).descending() == parts.getFirst().descending();
+    for (int i = 1; i < parts.size(); i++) {
+      if (IndexField.holding(parts.get(i).path(), fields) != first + i
+          || (fields.get(first + i).descending() == parts.get(i).descending()) != forward) {
         return false;
       }
     }
-    return true;
+    return fields.subList(0, first).stream()
+        .allMatch(field -> listsValues(written, field.path().text()));
   }
 
-  /** Whether a conjunct tests that path, or the elements of an array on it. */
-  private static boolean hasCondition(Filter filter, String path) {
+  /** Whether a conjunct names the values at that path. */
+  private static boolean listsValues(Filter filter, String path) {
     if (filter instanceof PathFilter leaf) {
-      String own = leaf.path().text();
-      return !leaf.isNegated() && (path.equals(own) || path.startsWith(own + '.'));
+      boolean lists = leaf.operator().equals("$eq") || leaf.operator().equals("$in");
+      return lists && !leaf.isNegated() && path.equals(leaf.path().text());
     }
     List<Filter> conjuncts = filter instanceof And ? filter.children() : List.of();
-    return conjuncts.stream().anyMatch(each -> hasCondition(each, path));
+    return conjuncts.stream().anyMatch(each -> listsValues(each, path));
   }
 }

@@ -211,6 +211,36 @@ class MovingDocumentsTest {
   }
 
   @Test
+  void anOrderLosesNothingUnlessAPlainIndexHasItRightAfterListedValues() {
+    String cases =
+        """
+        {due: 1, state: 1}         | {state: 5}                                   | {state: 1, due: 1}
+        {due: 1, state: 1, _id: 1} | {state: 5}                                   | {due: 1, _id: 1}
+        {x: 1, n: 1, due: 1}       | {x: {$in: [1, 2]}, n: 0}                     | {n: -1, due: 1}
+        {state: 1, due: 1}         | {state: {$gt: 0}, $nor: [{state: {$ne: 5}}]} | {due: 1}
+        {due: 1}, sparse: true     | {due: {$nin: [null, 0.5]}}                   | {due: 1}
+        {due: 1}, partialFilterExpression: {x: {$type: 'number'}} | {x: 1}        | {due: 1}
+        """;
+    for (String[] row : table(cases)) {
+      fill(row[0]);
+      FindRequest request = TestEngine.query(row[1]).withSort(Json.parse(row[2])).withWindow(0, 60);
+      assertThat(engine.plan(request)).as(row[0]).doesNotContain("SORT <");
+      assertThat(numbers(read(request, afterFirstBatch("{$set: {due: -1}}")), "due"))
+          .as(String.join(" ", row))
+          .isEqualTo(upTo(60));
+    }
+  }
+
+  @Test
+  void aPipelineLosesNothingByAConditionThatMovedBeforeItsSort() {
+    fill("{state: 1, due: 1}");
+    String stages = "[{$sort: {due: 1}}, {$set: {s: '$state'}}, {$match: {s: 5, x: 1}}]";
+    QueryCursor cursor = aggregate(stages, Operation.UNSTOPPABLE);
+    assertThat(numbers(read(cursor, afterFirstBatch("{$set: {due: -1}}")), "due"))
+        .isEqualTo(upTo(60));
+  }
+
+  @Test
   void anOrderLosesNothingWhereMongoDbMayChooseAnotherIndex() {
     fill("{due: 1}", "{state: 1}");
     FindRequest request = TestEngine.query("{state: 5}").withSort(Json.parse("{due: 1}"));
