@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  *
  * @param filter all conditions of the query, by which such a record is tested; null for no second
  *     pass
- * @param stays whether it avoids moves as {@link BeforeMoves} does, as long as that is possible
+ * @param stays whether it stands in for a sort: it avoids moves as {@link BeforeMoves} does, as
+ *     long as that is possible, and leaves out later inserts, so that a loop which inserts ends
  */
 public record EachOnce(PlanNode input, Filter filter, boolean stays) implements PlanNode {
   /** So many records are only listed, since most queries end with them, in their first snapshot. */
@@ -81,6 +82,9 @@ public record EachOnce(PlanNode input, Filter filter, boolean stays) implements 
     @Override
     protected boolean advance(Row row) {
       while (missed == null && input().next(row)) {
+        if (stays && row.recordId > lastRecordId) {
+          continue;
+        }
         if (isNew(row)) {
           return true;
         }

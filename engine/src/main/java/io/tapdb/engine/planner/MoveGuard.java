@@ -70,8 +70,11 @@ record MoveGuard(QuerySpec spec, Filter written, boolean ofTimeSeries, boolean h
     return ofTimeSeries ? sorted : new NewestVersions(sorted, spec.filter(), spec.sort());
   }
 
+  /** A rearranged sort must also end before later inserts, which no order keeps away. */
   private boolean isNeeded(Candidate plan) {
-    return spec != null && !plan.rows().keepsPlaces();
+    return spec != null
+        && (!plan.rows().keepsPlaces()
+            || (spec.sort() != null && spec.sort().isRearranged() && streams(plan)));
   }
 
   private boolean streams(Candidate plan) {

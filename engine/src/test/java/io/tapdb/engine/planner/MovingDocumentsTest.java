@@ -240,6 +240,24 @@ class MovingDocumentsTest {
         .isEqualTo(upTo(60));
   }
 
+  /** Inserts a later document for each one that was read. */
+  private Consumer<List<Doc>> insertingSuccessors() {
+    String successor = "{_id: %1$d, state: 5, due: %1$d, x: 1}";
+    return batch ->
+        numbers(batch, "_id").forEach(id -> engine.insert(successor.formatted(id + 400)));
+  }
+
+  @Test
+  void aLoopThatInsertsEndsWhereMongoDbSorts() {
+    fill("{state: 1, due: 1}");
+    FindRequest request =
+        TestEngine.query("{$expr: {$in: ['$state', [1, 5]]}}").withSort(Json.parse("{due: 1}"));
+    assertThat(numbers(read(request, insertingSuccessors()), "_id")).isEqualTo(upTo(400));
+    fill();
+    QueryCursor cursor = aggregate("[{$set: {y: 1}}, {$sort: {_id: 1}}]", Operation.UNSTOPPABLE);
+    assertThat(numbers(read(cursor, insertingSuccessors()), "_id")).isEqualTo(upTo(400));
+  }
+
   @Test
   void anOrderLosesNothingWhereMongoDbMayChooseAnotherIndex() {
     fill("{due: 1}", "{state: 1}");
