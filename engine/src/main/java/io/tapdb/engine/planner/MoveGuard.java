@@ -131,7 +131,8 @@ record MoveGuard(QuerySpec spec, Filter written, boolean ofTimeSeries, boolean h
     List<IndexField> fields = index.fields();
     List<SortPattern.Part> parts = spec.sort().parts();
     int first = IndexField.holding(parts.getFirst().path(), fields);
-    if (first < 0) {
+    // MongoDB merges by what follows all fields with listed values
+    if (first < 0 || (first > 0 && listsValues(written, fields.get(first).path().text()))) {
       return false;
     }
     boolean forward = fields.get(first).descending() == parts.getFirst().descending();

@@ -217,6 +217,7 @@ class MovingDocumentsTest {
         {due: 1, state: 1}         | {state: 5}                                   | {state: 1, due: 1}
         {due: 1, state: 1, _id: 1} | {state: 5}                                   | {due: 1, _id: 1}
         {x: 1, n: 1, due: 1}       | {x: {$in: [1, 2]}, n: 0}                     | {n: -1, due: 1}
+        {x: 1, n: 1, due: 1}       | {x: {$in: [1, 2]}, n: 0}                     | {n: 1, due: 1}
         {state: 1, due: 1}         | {state: {$gt: 0}, $nor: [{state: {$ne: 5}}]} | {due: 1}
         {due: 1}, sparse: true     | {due: {$nin: [null, 0.5]}}                   | {due: 1}
         {due: 1}, partialFilterExpression: {x: {$type: 'number'}} | {x: 1}        | {due: 1}
