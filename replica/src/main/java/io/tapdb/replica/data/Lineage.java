@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 public final class Lineage {
   /**
-   * A copy.
+   * When a copy of another member replaced the store.
    *
    * @param isFirst whether the member had no data before
    */

@@ -33,7 +33,7 @@ public record Situation(CoreView view, Own own, Limits limits, List<Peer> peers)
   public record OwnLog(LogState state, OpTime first, OpTime last, OpTime needed) {}
 
   /**
-   * This member.
+   * What this member knows of itself.
    *
    * @param standing what it told the others while they answered
    * @param isAside whether it has already stopped serving

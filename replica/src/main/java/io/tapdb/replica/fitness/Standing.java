@@ -23,7 +23,7 @@ public record Standing(
   }
 
   /**
-   * Its oplog.
+   * The state of its oplog.
    *
    * @param isDamaged whether entries after its stable store may be unreadable
    * @param intactFrom no damage is known from this entry on

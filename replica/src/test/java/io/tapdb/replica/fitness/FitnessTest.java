@@ -35,57 +35,50 @@ class FitnessTest {
       delimiter = '|',
       textBlock =
           """
-          # a              | b                          | c               | duty                  | announces | healing         | repair
-          fit              | store                      | fit             | SERVES                | true      | none            |
-          fit              | store announced            | fit             | STANDS_ASIDE          | true      | copying         | STORE a
-          fit              | store announced damagedLog | fit             | STANDS_ASIDE          | true      | copying         | BOTH a
-          fit              | store announced oldEntries | fit             | STANDS_ASIDE          | true      | copying         | STORE a
-          fit              | store damagedLog early stuck | fit           | STANDS_ASIDE          | true      | copying         | STORE a
+          # a             | b                            | c               | duty                             | healing         | repair
+          fit             | store                        | fit             | SERVES, announces                | none            |
+          fit             | store announced              | fit             | STANDS_ASIDE, announces          | copying         | STORE a
+          fit             | store announced damagedLog   | fit             | STANDS_ASIDE, announces          | copying         | BOTH a
+          fit             | store announced oldEntries   | fit             | STANDS_ASIDE, announces          | copying         | STORE a
+          fit             | store damagedLog early stuck | fit             | STANDS_ASIDE, announces          | copying         | STORE a
           # the set needs it
-          fit              | store announced            | down            | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          fit              | store announced            | lagging         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          fit              | store announced            | copying         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          fit              | store announced            | arbiter         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          passive          | store announced            | passive         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          aside            | store announced            | passive         | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          passive          | store aside spent          | arbiter         | SERVES_AS_LAST_RESORT | false     | tooOften        |
-          fit              | store announced            | store aside     | STANDS_ASIDE          | true      | copying         | STORE a
-          passive          | store stuck                | arbiter         | STANDS_ASIDE          | true      | copying         | STORE a
+          fit             | store announced              | down            | SERVES_AS_LAST_RESORT            | neededBySet     |
+          fit             | store announced              | lagging         | SERVES_AS_LAST_RESORT            | neededBySet     |
+          fit             | store announced              | copying         | SERVES_AS_LAST_RESORT            | neededBySet     |
+          fit             | store announced              | arbiter         | SERVES_AS_LAST_RESORT            | neededBySet     |
+          passive         | store announced              | passive         | SERVES_AS_LAST_RESORT            | neededBySet     |
+          aside           | store announced              | passive         | SERVES_AS_LAST_RESORT            | neededBySet     |
+          passive         | store aside spent            | arbiter         | SERVES_AS_LAST_RESORT            | tooOften        |
+          fit             | store announced              | store aside     | STANDS_ASIDE, announces          | copying         | STORE a
+          passive         | store stuck                  | arbiter         | STANDS_ASIDE, announces          | copying         | STORE a
           # two at once
-          store announced  | store announced            | fit             | SERVES_AS_LAST_RESORT | false     | neededBySet     |
-          fit              | store announced            | store announced | SERVES_AS_LAST_RESORT | true      | neededBySet     |
-          fit              | store                      | store announced | SERVES_AS_LAST_RESORT | false     | neededBySet     |
+          store announced | store announced              | fit             | SERVES_AS_LAST_RESORT            | neededBySet     |
+          fit             | store announced              | store announced | SERVES_AS_LAST_RESORT, announces | neededBySet     |
+          fit             | store                        | store announced | SERVES_AS_LAST_RESORT            | neededBySet     |
           # it may not copy
-          fit              | store announced full       | fit             | STANDS_ASIDE          | false     | noRoom          |
-          fit              | store aside spent          | fit             | STANDS_ASIDE          | false     | tooOften        |
-          fit              | store aside spent announced| down            | SERVES_AS_LAST_RESORT | false     | tooOften        |
-          fit              | store aside                | fit             | STANDS_ASIDE          | true      | none            |
-          fit              | store off                  | fit             | SERVES                | false     | off             |
+          fit             | store announced full         | fit             | STANDS_ASIDE                     | noRoom          |
+          fit             | store aside spent            | fit             | STANDS_ASIDE                     | tooOften        |
+          fit             | store aside spent announced  | down            | SERVES_AS_LAST_RESORT            | tooOften        |
+          fit             | store aside                  | fit             | STANDS_ASIDE, announces          | none            |
+          fit             | store off                    | fit             | SERVES                           | off             |
           # sources
-          divergent        | store announced            | fit             | STANDS_ASIDE          | true      | copying         | STORE c
-          divergent        | store stuck                | down            | ONLY_READS            | false     | sourceDiffers   |
-          divergent        | lostLog stuck              | down            | ONLY_READS            | false     | sourceDiffers   |
-          store            | store                      | store           | SERVES                | false     | noSource        |
-          down             | store started              | down            | STANDS_ASIDE          | false     | noSource        |
+          divergent       | store announced              | fit             | STANDS_ASIDE, announces          | copying         | STORE c
+          divergent       | store stuck                  | down            | ONLY_READS                       | sourceDiffers   |
+          divergent       | lostLog stuck                | down            | ONLY_READS                       | sourceDiffers   |
+          store           | store                        | store           | SERVES                           | noSource        |
+          down            | store started                | down            | STANDS_ASIDE                     | noSource        |
           # the oplog alone
-          fit              | oldEntries                 | fit             | SERVES                | false     | notNeeded       |
-          fit              | oldEntries readers         | fit             | SERVES_AS_LAST_RESORT | false     | notNeeded       |
-          fit              | damagedLog                 | fit             | SERVES                | false     | flushing        |
-          store            | lostLog stuck full         | store           | STANDS_ASIDE          | true      | copying         | OPLOG a
-          old              | lostLog stuck              | old             | STANDS_ASIDE          | true      | copying         | BOTH a
-          fit              | lostLog stuck              | down            | STANDS_ASIDE          | false     | unknownPromises |
+          fit             | oldEntries                   | fit             | SERVES                           | notNeeded       |
+          fit             | oldEntries readers           | fit             | SERVES_AS_LAST_RESORT            | notNeeded       |
+          fit             | damagedLog                   | fit             | SERVES                           | flushing        |
+          store           | lostLog stuck full           | store           | STANDS_ASIDE, announces          | copying         | OPLOG a
+          old             | lostLog stuck                | old             | STANDS_ASIDE, announces          | copying         | BOTH a
+          fit             | lostLog stuck                | down            | STANDS_ASIDE                     | unknownPromises |
           """)
   void aDamagedMemberFollowsTheTable(
-      String a,
-      String b,
-      String c,
-      Verdict.Duty duty,
-      boolean announces,
-      String healing,
-      String repair) {
+      String a, String b, String c, String duty, String healing, String repair) {
     Verdict verdict = Fitness.ofDamaged(situation(a, b, c));
-    assertThat(verdict.duty()).isEqualTo(duty);
-    assertThat(verdict.announces()).isEqualTo(announces);
+    assertThat(verdict.duty() + (verdict.announces() ? ", announces" : "")).isEqualTo(duty);
     assertThat(verdict.healing().step()).hasToString(healing);
     assertThat(verdict.repair().map(each -> each.scope() + " " + each.source().host().host()))
         .isEqualTo(Optional.ofNullable(repair));
