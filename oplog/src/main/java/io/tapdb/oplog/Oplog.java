@@ -363,7 +363,9 @@ public final class Oplog implements Closeable {
    */
   public synchronized OpTime leave(String file) {
     long number = SegmentHeader.number(file);
-    leftUpTo = Math.max(leftUpTo, Math.min(number, segments.nextNumber()));
+    if (number < segments.nextNumber()) {
+      leftUpTo = Math.max(leftUpTo, number);
+    }
     return segments.firstAfter(number);
   }
 

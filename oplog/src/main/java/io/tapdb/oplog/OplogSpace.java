@@ -98,6 +98,35 @@ public final class OplogSpace {
   }
 
   /**
+   * Makes the file of the spare segment again, if it has that name. The old one stays the spare
+   * until then, because a writer may have been promised its room. For the thread that prepares.
+   *
+   * @return whether the file has been replaced before it got an entry
+   */
+  public boolean renewSpare(String file) throws IOException {
+    SpareSegment old;
+    synchronized (log) {
+      old = spare;
+    }
+    if (old == null || !SegmentHeader.fileName(old.number()).equals(file)) {
+      return false;
+    }
+    disk.delete(file);
+    SpareSegment created = SpareSegment.create(disk, old.number(), settings());
+    boolean isUnused;
+    synchronized (log) {
+      isUnused = old.equals(spare);
+      spare = isUnused ? created : spare;
+    }
+    if (isUnused) {
+      old.file().close();
+    } else {
+      created.delete();
+    }
+    return isUnused;
+  }
+
+  /**
    * Without a next segment, the end of the newest one is reserved for the first entries of new
    * terms; under the log's lock.
    */

@@ -4,6 +4,7 @@ package io.tapdb.replica.data;
 import io.tapdb.engine.Engine;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,15 @@ public final class DamagedEntries {
   /** Whether no start needs any of the damaged entries. */
   public boolean areBehindStore() {
     return intactFrom().filter(from -> !from.isAfter(engine.flushed())).isPresent();
+  }
+
+  /** Replaces a damaged spare segment, which has no entries yet and would lose those it gets. */
+  void renewSpare() throws IOException {
+    for (Damage each : record.all()) {
+      if (each.kind() == Damage.Kind.OPLOG && oplog.space().renewSpare(each.file())) {
+        record.clear(each);
+      }
+    }
   }
 
   /** Has the entries up to the end of the damage flushed as soon as they are committed. */

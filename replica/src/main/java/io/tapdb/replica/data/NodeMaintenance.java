@@ -52,6 +52,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final OplogSizeWarning watermark;
   private final DiskStall stall;
   private final DamageRecord damage;
+  private final Condition condition;
   private final FlushPause pause;
   private final LogDisk disk;
   private final DamagedEntries damagedEntries;
@@ -83,6 +84,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       boolean volatileStore,
       NodeData data) {
     this.damage = data.damage();
+    this.condition = data.condition();
     this.pause = new FlushPause(engine, data, ports.clock());
     this.disk = ports.oplogDisk();
     this.engine = engine;
@@ -315,6 +317,10 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   }
 
   private void prepareSpare() throws IOException {
+    if (!condition.isLost()) {
+      // the files of an oplog that only stands in have the names of the damaged ones
+      damagedEntries.renewSpare();
+    }
     if (!oplog.space().hasSpare()) {
       oplog.space().prepareSpare();
       journal.full(false);
