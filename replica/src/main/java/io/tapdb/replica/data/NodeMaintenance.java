@@ -142,6 +142,11 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     return stall;
   }
 
+  /** Whether the stable store is in memory, so that a start needs even the oldest entries. */
+  public boolean needsWholeOplog() {
+    return volatileStore;
+  }
+
   /** Tells how far damage of the oplog reaches. */
   public DamagedEntries damagedEntries() {
     return damagedEntries;

@@ -115,7 +115,9 @@ public record NodeContext(
       return data.condition().verdict().healing();
     }
     return Fitness.alone(
-        data.damage().has(Damage.Kind.STORE) || data.damage().has(Damage.Kind.LOCAL_STORE),
+        data.damage().has(Damage.Kind.STORE)
+            || data.damage().has(Damage.Kind.LOCAL_STORE)
+            || (data.damage().has(Damage.Kind.OPLOG) && data.maintenance().needsWholeOplog()),
         data.condition().isStuck(),
         data.maintenance().damagedEntries().areBehindStore()
             ? Situation.LogState.DAMAGED_BEHIND_STORE

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.TestNode;
+import io.tapdb.replica.data.Damage;
 import org.junit.jupiter.api.Test;
 
 /** What a node with the memory engine still has after a restart. */
@@ -41,6 +42,19 @@ class MemoryEngineRestartTest {
       node.restart();
       assertThat(node.find("{find: 'c', filter: {}}")).hasSize(410);
       assertThat(said(node, EMPTY)).isFalse();
+    }
+  }
+
+  @Test
+  void damageInOldEntriesIsNotCalledHarmless() {
+    try (TestNode node = TestNode.with().volatileStore().start()) {
+      seedWithIndex(node);
+      node.threads().advance(61_000);
+
+      String file = node.disk().list().getFirst();
+      node.context().data().damage().found(Damage.Kind.OPLOG, file, Damage.Notice.SCRUB, "a bit");
+
+      assertThat(node.context().healing().explanation()).contains("move its data to a new node");
     }
   }
 
