@@ -39,6 +39,19 @@ final class Advice {
                 + " flushed; leave it running until then");
   }
 
+  /** For a member whose damaged entries cannot be committed. */
+  static HealingState stranded(Situation now) {
+    return new HealingState(
+        Step.STRANDED,
+        "it has applied these entries, but cannot send them, and no member in reach has them, so"
+            + " no later write can reach a majority; "
+            + (now.silent().isEmpty()
+                ? ""
+                : "start " + hosts(now.silent()) + ", which may have them. If that does not help, ")
+            + "stop the writes, export from this member what the others lack, and only then"
+            + " restart it, which gives up the writes that it alone has");
+  }
+
   /** For a node that no member can ever help. */
   static HealingState lastCopy(boolean isStuck) {
     return new HealingState(

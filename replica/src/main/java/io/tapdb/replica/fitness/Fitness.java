@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.fitness;
 
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.fitness.HealingState.Step;
 import io.tapdb.replica.fitness.Role.Lead;
 import io.tapdb.replica.fitness.Situation.LogState;
@@ -65,10 +66,11 @@ public final class Fitness {
     if (isAboutEntriesOnly(now.own()) && !now.self().isArbiter()) {
       // a change stream resumes on the primary, so only another primary lets it go on
       Duty duty = now.own().hasFailedReaders() ? Duty.SERVES_AS_LAST_RESORT : Duty.SERVES;
-      return Verdict.staying(duty, Advice.ofEntries(now.own().log().state()));
+      return Verdict.staying(
+          duty, isStranded(now) ? Advice.stranded(now) : Advice.ofEntries(now.own().log().state()));
     }
     Sources sources = new Sources(now);
-    Optional<Repair> repair = sources.forDamage(peer -> !now.isDivergent(peer));
+    Optional<Repair> repair = sources.forDamage(peer -> !now.isDivergent(peer.member()));
     if (repair.isEmpty()) {
       HealingState waiting =
           sources
@@ -84,6 +86,28 @@ public final class Fitness {
       return new Verdict(Duty.STANDS_ASIDE, due.isPresent(), next, due);
     }
     return next.step() == Step.OFF ? Verdict.staying(Duty.SERVES, next) : leave(now, next, due);
+  }
+
+  /** Whether a flush waits for damaged entries that no member in reach has, or can be sent. */
+  private static boolean isStranded(Situation now) {
+    OpTime intactFrom = now.own().standing().log().intactFrom();
+    return now.own().log().state() == LogState.DAMAGED
+        && now.config().writeMajority() > 1
+        && now.peers().stream()
+            .allMatch(peer -> intactFrom.isAfter(peer.last()) && !Need.helps(now, peer));
+  }
+
+  /** Why a member gives up the copy that it is making, given the verdict that it would get now. */
+  public static Optional<String> objection(Situation now, Verdict verdict, Repair begun) {
+    if (verdict.healing().step() == Step.NEEDED) {
+      return Optional.of("the set needs this member");
+    }
+    if (isAboutEntriesOnly(now.own())) {
+      return Optional.of("the store of this member has turned out to be intact");
+    }
+    return now.isDivergent(begun.source())
+        ? Optional.of("a comparison has found that the source may have wrong data")
+        : Optional.empty();
   }
 
   /** A primary whose data change no more is better than none, but worse than any other. */
@@ -149,7 +173,8 @@ public final class Fitness {
         new Sources(now)
             .forOperator(
                 peer ->
-                    wanted.names(peer.member()) && (wanted.isForced() || !now.isDivergent(peer)));
+                    wanted.names(peer.member())
+                        && (wanted.isForced() || !now.isDivergent(peer.member())));
     if (repair.isEmpty()) {
       return Permission.refused(whyNoSource(now, wanted));
     }
@@ -182,7 +207,7 @@ public final class Fitness {
   private static String whyNoSource(Situation now, ResyncSource wanted) {
     List<Peer> divergent =
         now.peers().stream()
-            .filter(each -> wanted.names(each.member()) && now.isDivergent(each))
+            .filter(each -> wanted.names(each.member()) && now.isDivergent(each.member()))
             .toList();
     if (!divergent.isEmpty() && !wanted.isForced()) {
       return "a comparison has found that "

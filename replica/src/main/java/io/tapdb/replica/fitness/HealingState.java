@@ -16,6 +16,8 @@ public record HealingState(Step step, String explanation) {
     NOT_NEEDED("notNeeded"),
     /** Only entries of the oplog are damaged that the stable store will hold. */
     FLUSHING("flushing"),
+    /** Damaged entries of the oplog are on no other member, so they cannot be committed. */
+    STRANDED("stranded"),
     OFF("off"),
     NO_SOURCE("noSource"),
     SOURCE_DIFFERS("sourceDiffers"),

@@ -80,11 +80,7 @@ public record Situation(CoreView view, Own own, Limits limits, List<Peer> peers)
       OpTime first,
       OpTime last,
       List<OpTime> had,
-      boolean hasFailed) {
-    String host() {
-      return member.host().toString();
-    }
-  }
+      boolean hasFailed) {}
 
   SetConfig config() {
     return view.config().orElseThrow();
@@ -100,9 +96,10 @@ public record Situation(CoreView view, Own own, Limits limits, List<Peer> peers)
   }
 
   /** Whether any of the members knows of a comparison after which that one may be wrong. */
-  boolean isDivergent(Peer peer) {
-    return own.standing().divergent().contains(peer.host())
-        || peers.stream().anyMatch(each -> each.standing().divergent().contains(peer.host()));
+  boolean isDivergent(Member member) {
+    String host = member.host().toString();
+    return own.standing().divergent().contains(host)
+        || peers.stream().anyMatch(each -> each.standing().divergent().contains(host));
   }
 
   /** Whether this member has data that can change, and entries that some oplog continues. */

@@ -81,7 +81,10 @@ final class Healing {
   private final Set<HostPort> failed = new HashSet<>();
   private final long startNanos;
   private boolean asking;
-  private boolean copying;
+
+  /** The repair in progress, or null. */
+  private Repair begun;
+
   private int failures;
   private long nextSurveyNanos;
   private long nextCopyNanos;
@@ -121,13 +124,26 @@ final class Healing {
       return;
     }
     resync.giveUpIfLate();
-    if (!isDamaged() && !resync.isAsked()) {
+    SetView set = context.view();
+    if (!isDamaged() && isInterruptible()) {
+      owner.interruptCopy("the files of this member have turned out to be intact");
+    } else if (!isDamaged() && !resync.isAsked()) {
       obey(Verdict.FIT);
-    } else if (context.self().isPresent() && context.nowNanos() - nextSurveyNanos >= 0) {
+      forgetAttempts();
+    } else if (set != null && set.self().isPresent() && context.nowNanos() - nextSurveyNanos >= 0) {
       if (resync.isAsked()) {
         condition.verdict(condition.verdict().announced());
       }
-      var unused = data.use(() -> survey(context.view()));
+      var unused = data.use(() -> survey(set));
+    }
+  }
+
+  /** Gives back the room that failed or interrupted copies have taken. */
+  private void forgetAttempts() {
+    if (failures > 0) {
+      failures = 0;
+      failed.clear();
+      context.setup().initialSync().dropUnfinished();
     }
   }
 
@@ -140,9 +156,9 @@ final class Healing {
         && (!data.damage().suspects().isEmpty() || data.standstill().canEnd());
   }
 
-  /** The set may come to need a member while it copies. */
+  /** The reasons for a copy may end while it is made. */
   private boolean isInterruptible() {
-    return copying && !resync.isAsked() && !condition.isStuck();
+    return begun != null && !resync.isAsked();
   }
 
   private boolean isDamaged() {
@@ -156,18 +172,19 @@ final class Healing {
     Situation.Own own = own(view);
     if (!resync.isAsked()
         && Fitness.isAboutEntriesOnly(own)
+        && own.log().state() == LogState.DAMAGED_BEHIND_STORE
         && condition.verdict().healing().step() == HealingState.Step.NOT_NEEDED) {
       // this lasts until the oplog drops the file, and no answer would change it
       decide(situation(view, own, List.of()));
       return;
     }
-    long begun = context.nowNanos();
+    long asked = context.nowNanos();
     Oplog log = data.oplog();
     asking = true;
     Consumer<List<MemberPoll.Answer>> answered =
         answers -> {
           asking = false;
-          if (context.nowNanos() - begun < FRESH_NANOS && log.equals(data.oplog())) {
+          if (context.nowNanos() - asked < FRESH_NANOS && log.equals(data.oplog())) {
             decide(situation(view, own, answers));
           }
         };
@@ -239,7 +256,8 @@ final class Healing {
     nextSurveyNanos = context.nowNanos() + PAUSE_NANOS;
     if (owner.isBusy()) {
       if (isInterruptible() && isDamaged()) {
-        interruptIfNeeded(context.setup().fitness().decide(now));
+        Fitness.objection(now, context.setup().fitness().decide(now), begun)
+            .ifPresent(owner::interruptCopy);
       }
       return;
     }
@@ -254,18 +272,15 @@ final class Healing {
             .map(Fitness::ofPermitted)
             .orElseGet(() -> isDamaged() ? context.setup().fitness().decide(now) : Verdict.FIT);
     obey(verdict);
+    if (!resync.isAsked() && Fitness.isAboutEntriesOnly(now.own())) {
+      forgetAttempts();
+    }
     // the answers to a primary say nothing about its last entries
     if (verdict.repair().isPresent() && !now.leads() && context.nowNanos() - nextCopyNanos >= 0) {
       owner.copy(verdict.repair().get());
     } else if (verdict.announces() && !now.own().standing().announced()) {
       nextSurveyNanos = context.nowNanos();
       context.replicationExecutor().execute(this::look);
-    }
-  }
-
-  private void interruptIfNeeded(Verdict verdict) {
-    if (verdict.healing().step() == HealingState.Step.NEEDED) {
-      owner.interruptCopy("the set needs this member");
     }
   }
 
@@ -295,14 +310,14 @@ final class Healing {
   }
 
   /** A repair has begun. */
-  void begun() {
-    copying = true;
+  void begun(Repair repair) {
+    begun = repair;
   }
 
   /** A repair has ended. Attempts that fail follow each other more and more slowly. */
   void ended(Repair repair, boolean isInPlace) {
     HostPort source = repair.source().host();
-    copying = false;
+    begun = null;
     nextSurveyNanos = context.nowNanos();
     if (!isInPlace) {
       if (!failed.add(source)) {

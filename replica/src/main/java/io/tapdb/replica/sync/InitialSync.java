@@ -159,6 +159,22 @@ public final class InitialSync implements Recopying {
   }
 
   @Override
+  public void dropUnfinished() {
+    loop.execute(
+        () -> {
+          if (healing == null || target == null || loop.isStopped()) {
+            return;
+          }
+          try {
+            target.close();
+          } catch (IOException stays) {
+            // that costs only room, and a later copy verifies what it finds
+          }
+          target = null;
+        });
+  }
+
+  @Override
   public void discard(Consumer<Outcome> done) {
     context
         .data()

@@ -12,6 +12,9 @@ public interface Recopying extends SyncRepair {
   /** Ends such a copy as failed, unless it has arrived. The next one continues it. */
   void interrupt(String why);
 
+  /** Deletes what such copies have left, because no further one follows. None is in progress. */
+  void dropUnfinished();
+
   /** Replaces the damaged data of an arbiter by none. */
   void discard(Consumer<Outcome> done);
 }

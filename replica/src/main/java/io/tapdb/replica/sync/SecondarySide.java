@@ -175,7 +175,7 @@ final class SecondarySide implements OplogFetcher.Owner, Healing.Owner {
     if (!replicates) {
       return;
     }
-    healing.begun();
+    healing.begun(plan);
     catchUp.stop();
     fetching.stop();
     context.report(new Event.DataStateChanged(MemberState.STARTUP2, false));

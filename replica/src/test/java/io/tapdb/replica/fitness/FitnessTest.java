@@ -141,6 +141,23 @@ class FitnessTest {
     assertThat(role.whyUnready().isEmpty()).isEqualTo(ready);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # a     | c       | advice
+          fit     | lagging | leave it running
+          lagging | arbiter | a majority; stop the writes, export
+          lagging | down    | a majority; start c:1, which may have them
+          """)
+  void nobodyIsToldToWaitForAFlushThatCannotCome(String a, String c, String advice) {
+    Verdict verdict = Fitness.ofDamaged(situation(a, "primary damagedLog", c));
+
+    assertThat(verdict.duty()).isEqualTo(Verdict.Duty.SERVES);
+    assertThat(verdict.healing().explanation()).contains(advice);
+  }
+
   private static OpTime at(long seconds) {
     return new OpTime(seconds << 32, 1);
   }

@@ -304,6 +304,11 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
     }
 
     @Override
+    public void dropUnfinished() {
+      throw new IllegalStateException("nothing is ever copied here");
+    }
+
+    @Override
     public void discard(Consumer<Outcome> done) {
       throw new IllegalStateException("nothing is ever damaged here");
     }

@@ -21,6 +21,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Goal: a damaged member never costs its set more than the damage does. */
 class HarmlessHealingTest {
@@ -76,6 +78,17 @@ class HarmlessHealingTest {
 
   private static List<TestMember> secondaries(TestSet set) {
     return set.members().stream().filter(each -> each.state() == MemberState.SECONDARY).toList();
+  }
+
+  private static void beginEndlessCopy(TestSet set, TestMember damaged) {
+    set.members().forEach(each -> flush(set, each));
+    String slow =
+        "{configureFailPoint: 'failCommand', mode: {skip: 1}, data: {failCommands:"
+            + " ['_replSetCheckpoint'], blockConnection: true, blockTimeMS: 100000}}";
+    set.members().forEach(each -> each.ok("admin", slow));
+    scrubFindsTable(damaged);
+    set.advance(2000);
+    assertThat(damaged.state()).isEqualTo(MemberState.STARTUP2);
   }
 
   @Test
@@ -153,19 +166,64 @@ class HarmlessHealingTest {
     try (TestSet set = filled(3, "")) {
       TestMember primary = set.primary();
       List<TestMember> two = secondaries(set);
-      set.members().forEach(each -> flush(set, each));
-      String slow =
-          "{configureFailPoint: 'failCommand', mode: {skip: 1}, data: {failCommands:"
-              + " ['_replSetCheckpoint'], blockConnection: true, blockTimeMS: 100000}}";
-      primary.ok("admin", slow);
-      two.getLast().ok("admin", slow);
-      scrubFindsTable(two.getFirst());
-      set.advance(2000);
-      assertThat(two.getFirst().state()).isEqualTo(MemberState.STARTUP2);
+      beginEndlessCopy(set, two.getFirst());
       two.getLast().kill();
       set.until(() -> two.getFirst().state() == MemberState.SECONDARY, 3000);
       set.advance(1000);
       writeFor(set, primary, 2);
+    }
+  }
+
+  @Test
+  void aCopyEndsWhenItsSourceTurnsOutToDiffer() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      List<TestMember> two = secondaries(set);
+      makeOdd(set, two.getLast());
+      beginEndlessCopy(set, two.getFirst());
+
+      assertThat(findings(compare(set))).hasSize(1);
+
+      set.until(() -> two.getFirst().state() == MemberState.SECONDARY, 2000);
+      assertThat(healing(two.getFirst())).isEqualTo("sourceDiffers");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, none", "true, notNeeded"})
+  void aCopyEndsWhenTheOwnStoreTurnsOutToBeIntact(boolean hasDamagedEntry, String then) {
+    try (TestSet set = filled(3, "")) {
+      TestMember member = secondary(set);
+      set.primary().ok(MARKED);
+      set.primary().ok(WRITE);
+      beginEndlessCopy(set, member);
+      if (hasDamagedEntry) {
+        damageEntry(member);
+        member.node().data().damage().suspect(Damage.Kind.OPLOG, "", Damage.Notice.READ, "a bit");
+        set.advance(1000);
+      }
+
+      member.ok("admin", "{scrub: 1}");
+
+      set.until(() -> member.state() == MemberState.SECONDARY, 3000);
+      assertThat(healing(member)).isEqualTo(then);
+    }
+  }
+
+  @Test
+  void aLostSpareSegmentIsMadeAgainBeforeItTakesAnEntry() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember member = set.primary();
+      member.logDisk().delete(member.logDisk().list().getLast());
+      member.ok("admin", "{scrub: 1}");
+      set.advance(2000);
+      member.ok(MARKED);
+
+      member.kill();
+      member.restart();
+
+      assertThat(member.node().data().condition().isStuck()).isFalse();
+      set.until(() -> member.state().isReadable(), 1000);
+      assertThat(member.documents("test", "c")).hasSize(101);
     }
   }
 
