@@ -73,7 +73,8 @@ class LastCopyTest {
 
   private static void assertMeetsDamage(Doc reply) {
     assertThat(reply.get("code").int32()).isEqualTo(301);
-    assertThat(reply.get("errmsg").string()).contains("restore a backup");
+    assertThat(reply.get("errmsg").string())
+        .contains("no other member has intact data", "run scrub");
   }
 
   private static Doc run(RawClient client, String command) {
