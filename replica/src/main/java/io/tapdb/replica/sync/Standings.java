@@ -18,6 +18,7 @@ import io.tapdb.replica.fitness.Standing;
 import io.tapdb.replica.fitness.Standing.Service;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Finds the {@link Standing} of this member, and carries it in the answer to an {@link OplogQuery}.
@@ -44,7 +45,17 @@ public final class Standings {
                 || !view.role().state().isReadable()),
         service(data, view.role(), part, nowNanos / NANOS_PER_MILLI),
         condition.verdict().announces(),
-        condition.odd());
+        divergent(data, view));
+  }
+
+  /** A copy has the faults of its source, even if no comparison has seen it yet. */
+  private static List<String> divergent(NodeData data, CoreView view) {
+    List<String> found = data.condition().odd();
+    Stream<String> self =
+        view.config().flatMap(config -> config.byId(view.selfId())).stream()
+            .filter(member -> found.contains(data.lineage().source()))
+            .map(member -> member.host().toString());
+    return Stream.concat(found.stream(), self).toList();
   }
 
   private static Service service(NodeData data, CoreView.Role role, Role part, long nowMillis) {

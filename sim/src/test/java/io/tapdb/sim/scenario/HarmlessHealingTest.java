@@ -263,6 +263,21 @@ class HarmlessHealingTest {
   }
 
   @Test
+  void theCopyOfAMemberThatDiffersIsNoSourceEither() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember damaged = set.primary();
+      TestMember divergent = secondaries(set).getFirst();
+      TestMember copy = secondaries(set).getLast();
+      makeOdd(set, divergent);
+      assertThat(findings(compare(set))).hasSize(1);
+      Comparing.recopy(set, copy, "{resync: 1, from: '" + divergent + "', force: true}");
+      scrubFindsTable(damaged);
+      set.advance(5000);
+      assertThat(healing(damaged)).isEqualTo("sourceDiffers");
+    }
+  }
+
+  @Test
   void damageInEntriesCostsNeitherStoreNorRoleAlsoAfterARestart() {
     try (TestSet set = filled(3, "")) {
       TestMember primary = set.primary();
