@@ -115,9 +115,11 @@ final class Advice {
     } else if (need == Need.PRIMARY) {
       next = "add a member, or give another one a priority above 0";
     } else {
+      // one more voter beside an arbiter would raise the majority too
+      boolean hasArbiter = now.config().voters().stream().anyMatch(Member::isArbiter);
       next =
-          "add a member with data, or run resync on it at a time when writes with w: \"majority\""
-              + " can wait for the copy";
+          (hasArbiter ? "replace an arbiter by a member with data" : "add a member with data")
+              + ", or run resync on it at a time when writes with w: \"majority\" can wait for the copy";
     }
     return new HealingState(
         Step.NEEDED, "it stays in service, because " + lack(need) + "; " + next);

@@ -115,7 +115,7 @@ class HarmlessHealingTest {
       assertThat(damaged.state()).isEqualTo(MemberState.SECONDARY);
       Doc finding = reported(set.primary(), "problems");
       assertThat(finding.get("host").string()).isEqualTo(damaged.toString());
-      assertThat(finding.get("text").string()).contains("majority", "resync");
+      assertThat(finding.get("text").string()).contains("majority", "replace an arbiter", "resync");
       Comparing.recopy(set, damaged, "{resync: 1}");
       assertThat(healing(damaged)).isEqualTo("none");
     }
