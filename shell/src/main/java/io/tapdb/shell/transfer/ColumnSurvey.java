@@ -43,7 +43,6 @@ final class ColumnSurvey {
   private long longGroups;
   private long words;
   private int lastWord;
-  private boolean hasJson;
   private boolean hasWholeAboveZero;
   private boolean hasThousandsAndComma;
   private Cell notJson;
@@ -93,7 +92,6 @@ final class ColumnSurvey {
       noteThousands(figure, cell);
       return;
     }
-    hasJson = true;
     if (figure == Figure.POINT) {
       int decimals = cell.length() - cell.indexOf('.') - 1;
       places |= 1L << decimals;
@@ -176,8 +174,9 @@ final class ColumnSurvey {
     return numbers > 0;
   }
 
-  boolean hasJsonNumbers() {
-    return hasJson;
+  /** Whether no number has a decimal mark, so that none can be misread. */
+  boolean hasOnlyWholeNumbers() {
+    return count(Figure.WHOLE) == numbers;
   }
 
   /** Whether there is a 12, which a program that writes 1.250 for a fraction would make 12.000. */
@@ -202,7 +201,7 @@ final class ColumnSurvey {
 
   /** Whether codes are common, or as long as all its numbers, like postcodes. */
   boolean isOfCodes() {
-    boolean isUniform = count(Figure.WHOLE) == numbers && Long.bitCount(lengths) == 1;
+    boolean isUniform = hasOnlyWholeNumbers() && Long.bitCount(lengths) == 1;
     return isCommon(Figure.CODE) || (isUniform && has(Figure.CODE));
   }
 

@@ -93,13 +93,20 @@ enum Notation {
       return isAmount && !has(parts, "sign");
     }
     if (has(parts, "grouped")) {
-      return !has(parts, "exponent");
+      return !has(parts, "exponent") && !isTelephone(parts);
     }
     return isAmount || (has(parts, "whole") && !isTelephone(parts));
   }
 
+  /** Whether it is like +4917012345678 or +34 612 345 678. */
   private static boolean isTelephone(Matcher parts) {
-    return "+".equals(parts.group("sign")) && parts.group("whole").length() >= 8;
+    if (!"+".equals(parts.group("sign")) || has(parts, "fraction")) {
+      return false;
+    }
+    String groups = parts.group("grouped");
+    return groups == null
+        ? parts.group("whole").length() >= 8
+        : groups.length() >= "1 555 123 456".length() && groups.indexOf(',') < 0;
   }
 
   private static boolean has(Matcher parts, String group) {

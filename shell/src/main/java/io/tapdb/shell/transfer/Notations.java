@@ -80,7 +80,7 @@ final class Notations {
       return given == null ? Notation.JSON : given;
     }
     if (column.isOfCodes()) {
-      notes.add(Note.CODES, column.hasJsonNumbers() ? column.first(Figure.CODE) : null);
+      notes.add(Note.CODES, column.hasOnlyLookalikes() ? null : column.first(Figure.CODE));
       return Notation.NONE;
     }
     if (column.hasOnlyLookalikes()) {
@@ -112,7 +112,7 @@ final class Notations {
   }
 
   private Notation ofNumbers(ColumnSurvey column) {
-    if (column.has(Figure.CODE)) {
+    if (column.has(Figure.CODE) && !column.hasOnlyWholeNumbers()) {
       throw NumberNotes.numbersOrCodes(column.first(Figure.CODE));
     }
     Notation mark = markOf(column);

@@ -88,6 +88,8 @@ class NotationsTest {
           p,v~a,192.168.100.200~b,10.100.200.250    | '192.168.100.200', '10.100.200.250'
           p;v~a;24.12.2026~b;01.02.2027             | '24.12.2026', '01.02.2027'
           p,v~a,+49~b,+4917012345678                | '+49', '+4917012345678'
+          p,v~a,+34 612 345 678~b,+420 601 123 456  | '+34 612 345 678', '+420 601 123 456'
+          p,v~a,+1.555.123.456~b,612345678          | '+1.555.123.456', 612345678
           p,v~a,Alien~b,1984~c,Up~d,Heat            | 'Alien', 1984, 'Up', 'Heat'
           """)
   void whatProgramsWriteIsReadWithoutAWord(String table, String expected) throws IOException {
@@ -103,6 +105,7 @@ class NotationsTest {
           """
           p,v~a,1.10~b,2~c,1.2.3                    | '1.10', '2', '1.2.3'
           p,v~a,10115~b,01067                       | '10115', '01067'
+          p;v~a;12,50~b;08,50                       | '12,50', '08,50'
           p;v~4,50;24.12~1,5;01.02                  | '24.12', '01.02'
           p;v~4,50;501 234 567~1,5;602 345 678      | '501 234 567', '602 345 678'
           p,v~4.50,"1,2"~3.25,"3,7"                 | '1,2', '3,7'
@@ -154,6 +157,14 @@ class NotationsTest {
     assertThat(column("v~" + "10115~".repeat(50) + "01067")).allMatch(BsonValue::isString);
     assertThatThrownBy(() -> column("v~" + "4.5~".repeat(50) + "1.2.3"))
         .hasMessageStartingWith("column 'v' has '1.2.3' in line 52, so its other figures may be");
+  }
+
+  @Test
+  void aRareCodeAmongWholeNumbersStaysTextAndIsNamed() throws IOException {
+    assertThat(column("v~" + "5~112~".repeat(25) + "07").stream().distinct())
+        .isEqualTo(values("5, 112, '07'"));
+    assertThat(notes)
+        .containsExactly("some figures in 'v' are stored as text, such as '07' in line 52");
   }
 
   @Test
