@@ -13,6 +13,9 @@ public final class SearchCost implements AutoCloseable {
   private final QueryMemory.Part kept;
   private final QueryMemory.Part held;
   private long keptBytes;
+  private long heldBytes;
+  private long mostHeld;
+  private boolean repeating;
   private int segment;
   private int corners;
 
@@ -66,13 +69,25 @@ public final class SearchCost implements AutoCloseable {
   void hold(int ofSegment, long bytes) {
     if (ofSegment != segment) {
       segment = ofSegment;
-      release();
+      heldBytes = 0;
     }
-    held.add(bytes);
+    heldBytes += bytes;
+    mostHeld = repeating ? mostHeld : Math.max(mostHeld, heldBytes);
+    held.resize(Math.min(heldBytes, mostHeld));
   }
 
-  /** Gives that back, once Lucene has returned from its segments. */
+  /**
+   * Until {@link #release}, charges no more than the search of a segment has needed. To explain a
+   * score, Lucene builds and drops the same again for each embedded document.
+   */
+  public void repeat() {
+    repeating = true;
+  }
+
+  /** Gives back what a segment holds, once Lucene has returned from its segments. */
   public void release() {
+    heldBytes = 0;
+    repeating = false;
     held.close();
   }
 

@@ -105,6 +105,7 @@ final class TextHits implements Hits {
     try (QueryMemory.Part memory = search.cost().part("the details of a score")) {
       // the description of an operator may repeat all that it contains
       memory.resize(COPIES_OF_DETAILS * search.cost().keptBytes() * search.translator().depth());
+      search.cost().repeat();
       Explanation why = explaining.explain(leaf, pages.document() - leaf.docBase);
       return Metadata.SEARCH_SCORE_DETAILS.attach(row, Value.of(details(why)));
     } finally {

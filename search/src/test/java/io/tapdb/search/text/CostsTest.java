@@ -184,6 +184,20 @@ class CostsTest {
   }
 
   @Test
+  void theDetailsOfAScoreAreNotChargedAgainForEachEmbeddedDocument() {
+    TextIndex index =
+        new TextIndex(
+            "{mappings: {fields: {c: {type: 'embeddedDocuments', dynamic: true}}}}",
+            "{c: " + list(200, i -> "{t: 'item" + i + "'}") + "}");
+    String inner = "text: {path: 'c.t', query: 'item12', fuzzy: {}}";
+    Request request = new Request(index, 4);
+    List<Doc> rows =
+        index.rows("embeddedDocument: {path: 'c', operator: {" + inner + "}}, scoreDetails: true");
+    assertThat(Metadata.SEARCH_SCORE_DETAILS.of(rows.getFirst()).toString()).contains("item12");
+    assertThat(request.memory.bytes()).isZero();
+  }
+
+  @Test
   void longTextsOfAQueryAreChargedAndCounted() {
     TextIndex index = TextIndex.dynamic("{a: 'x'}");
     String blank = "text: {path: 'a', query: 'x" + " ".repeat(600_000) + "'}";
