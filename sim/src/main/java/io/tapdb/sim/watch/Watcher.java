@@ -123,7 +123,12 @@ public final class Watcher {
         countResumption(next != host);
         news = null;
       } else {
-        place = StreamRequests.place(reply);
+        // what was written after the request arrived may be in the first batch already
+        List<Doc> first = reply.get("cursor").doc().get("firstBatch").doc().documents();
+        place =
+            first.isEmpty()
+                ? StreamRequests.place(reply)
+                : Places.before(StreamIsHistory.token(first.getFirst()));
         news = Places.behind(member.log().last().timestamp());
       }
       host = next;
