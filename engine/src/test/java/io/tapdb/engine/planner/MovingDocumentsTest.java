@@ -242,10 +242,10 @@ class MovingDocumentsTest {
   }
 
   /** Inserts a later document for each one that was read. */
-  private Consumer<List<Doc>> insertingSuccessors() {
-    String successor = "{_id: %1$d, state: 5, due: %1$d, x: 1}";
-    return batch ->
-        numbers(batch, "_id").forEach(id -> engine.insert(successor.formatted(id + 400)));
+  private void insertSuccessors(List<Doc> batch) {
+    for (int id : numbers(batch, "_id")) {
+      engine.insert("{_id: %1$d, state: 5, due: %1$d, x: 1}".formatted(id + 400));
+    }
   }
 
   @Test
@@ -253,10 +253,10 @@ class MovingDocumentsTest {
     fill("{state: 1, due: 1}");
     FindRequest request =
         TestEngine.query("{$expr: {$in: ['$state', [1, 5]]}}").withSort(Json.parse("{due: 1}"));
-    assertThat(numbers(read(request, insertingSuccessors()), "_id")).isEqualTo(upTo(400));
+    assertThat(numbers(read(request, this::insertSuccessors), "_id")).isEqualTo(upTo(400));
     fill();
     QueryCursor cursor = aggregate("[{$set: {y: 1}}, {$sort: {_id: 1}}]", Operation.UNSTOPPABLE);
-    assertThat(numbers(read(cursor, insertingSuccessors()), "_id")).isEqualTo(upTo(400));
+    assertThat(numbers(read(cursor, this::insertSuccessors), "_id")).isEqualTo(upTo(400));
   }
 
   @Test
