@@ -54,6 +54,12 @@ final class EffectRunner {
     this.outbox = outbox;
   }
 
+  /** The term comes first, because it shows that a sync source may be on an abandoned branch. */
+  private void learnCommitPoint(Effect.CommitPointSeen seen) {
+    data.enterTerm(member.core().term());
+    data.commitPointSeen(seen.committed());
+  }
+
   long expectAnswer(AdminReply answer) {
     answers.put(++tokens, answer);
     return tokens;
@@ -108,7 +114,7 @@ final class EffectRunner {
         member.publish();
         data.stepDown(down.term(), down.reason());
       }
-      case Effect.CommitPointSeen seen -> data.commitPointSeen(seen.committed());
+      case Effect.CommitPointSeen seen -> learnCommitPoint(seen);
     }
   }
 

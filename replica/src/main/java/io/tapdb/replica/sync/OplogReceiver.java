@@ -234,7 +234,9 @@ final class OplogReceiver implements StreamListener {
   /** Appends the entries for which there is room. */
   void work() {
     if (!ended) {
+      context.progress().beginBatch();
       boolean open = context.oplog().data().use(this::append);
+      context.progress().endBatch();
       if (!open) {
         fail("the data of this member are closed at present", false);
       }

@@ -60,6 +60,7 @@ public final class Progress {
   private long round;
   private long leadTerm = NOT_LEADING;
   private boolean rollingBack;
+  private volatile boolean appending;
   private boolean appliedWanted;
   private long appliedWantedNanos;
   private OpTime firstOwn = OpTime.NULL;
@@ -377,7 +378,7 @@ public final class Progress {
     synchronized (this) {
       OpTime last = own.written().opTime();
       boolean sameHistory = known.opTime().term() == last.term() && !last.equals(OpTime.NULL);
-      learnt = sameHistory && !rollingBack && learn(known);
+      learnt = sameHistory && !rollingBack && !appending && learn(known);
     }
     if (learnt) {
       moved();
@@ -397,6 +398,18 @@ public final class Progress {
 
   synchronized void endRollback() {
     rollingBack = false;
+  }
+
+  /**
+   * Keeps heartbeats from raising the commit point until {@link #endBatch}. The end of the oplog is
+   * reported only after a batch, which may have led onto another branch by then.
+   */
+  synchronized void beginBatch() {
+    appending = true;
+  }
+
+  void endBatch() {
+    appending = false;
   }
 
   /** A primary computes the commit point itself. */

@@ -7,6 +7,7 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.replica.data.AppendListener;
 import io.tapdb.replica.data.SyncMarker;
 import java.io.IOException;
 import java.util.List;
@@ -130,6 +131,41 @@ class SecondarySideTest {
       scene.advance(3000);
       assertThat(follower.reported(Event.CaughtUp.class)).hasSize(1);
       assertThat(follower.last()).isEqualTo(common);
+    }
+  }
+
+  @Test
+  void aHeartbeatInTheMiddleOfABatchCommitsNothingOnAnAbandonedBranch() {
+    try (PlaneScene scene = new PlaneScene(2)) {
+      write(scene.lead(0), 0, 1);
+      TestPlane follower = scene.plane(1);
+      OpTime common = follower.last();
+      follower.kill();
+      scene.plane(0).plane.stepDown(scene.term, "another election");
+      write(scene.lead(0), 1, 1);
+
+      follower.open();
+      follower.progress.enterTerm(scene.term + 1);
+      OpTime elsewhere = new OpTime(common.timestamp() + 1, common.term());
+      LocalOplog log = follower.plane.source().log();
+      follower.data.onAppend(
+          new AppendListener() {
+            @Override
+            public void appended(OpTime opTime, byte[] entry) {
+              log.appended(opTime, entry);
+              follower.plane.commitPointSeen(new Position(elsewhere, 0));
+            }
+
+            @Override
+            public void complete() {
+              log.complete();
+            }
+          });
+      follower.plane.follow(scene.term + 1);
+      scene.advance(3000);
+
+      assertThat(follower.last()).isGreaterThan(elsewhere);
+      assertThat(follower.progress.committed().opTime()).isLessThanOrEqualTo(common);
     }
   }
 
