@@ -486,6 +486,8 @@ public final class Oplog implements Closeable {
 
   /** Closes the files as the end of the process would: pending entries are lost. */
   public synchronized void closeFiles() throws IOException {
+    // a second close must not retry a mark that a full disk has refused
+    marked = written;
     segments.close();
     space.closeSpare();
   }

@@ -57,6 +57,7 @@ public final class NodeData {
   private final DamageRecord damage;
   private final DamageState damageState = new DamageState();
   private final PendingReopen pendingReopen;
+  private final Reopening reopening;
   private volatile OpenData now;
   private volatile StartupFacts past = StartupFacts.NONE;
   private volatile boolean whole;
@@ -87,6 +88,7 @@ public final class NodeData {
     this.files = files;
     this.damage = new DamageRecord(ports.log(), ports.clock());
     this.pendingReopen = new PendingReopen(this, ports.log());
+    this.reopening = new Reopening(this, ports, uses);
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     this.scrubs = new ScrubRecord(ports);
     this.lineage = new Lineage(ports);
@@ -302,6 +304,11 @@ public final class NodeData {
     return OplogSpace.shortfallOfNewLog(ports.oplogDisk(), settings.oplog());
   }
 
+  /** Whether a full disk stops the writes or the replication of this member, or soon will. */
+  public boolean lacksDiskSpace() {
+    return reopening.isWaitingForRoom() || maintenance().lacksDiskSpace();
+  }
+
   /** The size of the heap. */
   public long heapBytes() {
     return settings.heapBytes();
@@ -420,35 +427,21 @@ public final class NodeData {
    * @param done runs when the data are open again
    */
   public void reopen(Runnable interrupt, Change change, Runnable done) {
-    uses.close();
-    now.engine().stopWrites();
-    new Draining(ports, interrupt, () -> uses.isUnused() && now.engine().isUnused())
-        .then(
-            () -> {
-              try {
-                now.closeForChange();
-                OpTime last = now.oplog().last();
-                change.make(now.oplog());
-                now.oplog().close();
-                open(engine -> {});
-                if (damageState.lost().contains(Damage.Kind.OPLOG)) {
-                  damageState.raiseDurabilityFloor(last);
-                }
-                engine()
-                    .finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
-              } catch (IOException failed) {
-                ports.onFault().accept(failed);
-                return;
-              }
-              uses.open();
-              done.run();
-            });
+    reopening.run(now, interrupt, unprepared -> {}, change, done);
+  }
+
+  void openAgain(OpTime lastBefore) throws IOException {
+    open(engine -> {});
+    if (damageState.lost().contains(Damage.Kind.OPLOG)) {
+      damageState.raiseDurabilityFloor(lastBefore);
+    }
+    engine().finishRecovery(() -> new IndexBuildReports(ports.log(), ports.clock(), null));
   }
 
   /** Like {@link #reopen}, for a change that puts a copy in place. */
   public void install(Runnable interrupt, Replacement what, Change change, Runnable done) {
     damageState.raiseDurabilityFloor(what.durabilityFloor());
-    Change all =
+    Change preparation =
         log -> {
           if (what.store()) {
             // they may be what is wrong, and would pass for those of a copy with the same optime
@@ -457,10 +450,10 @@ public final class NodeData {
               search.files().delete(index);
             }
           }
-          what.make(ports, settings, damage, log, change);
-          damage.forgetSuspects();
+          what.setAside(ports, damage);
         };
-    reopen(interrupt, all, done);
+    Change replacement = log -> what.make(ports, settings, damage, log, change);
+    reopening.run(now, interrupt, preparation, replacement, done);
   }
 
   /** Stops committer and flusher, without their last round, and refuses further uses. */
@@ -475,7 +468,11 @@ public final class NodeData {
    * @param commit whether pending entries of the oplog are written, unlike in a crash
    */
   public void release(boolean commit) throws IOException {
-    now.release(commit);
+    if (reopening.isWaitingForRoom()) {
+      now.oplog().closeFiles();
+    } else {
+      now.release(commit);
+    }
   }
 
   /**
@@ -485,6 +482,10 @@ public final class NodeData {
    */
   public void close(boolean quiet) throws IOException {
     OpenData last = now;
+    if (reopening.isWaitingForRoom()) {
+      release(false);
+      return;
+    }
     DataShutdown shutdown = new DataShutdown(last, ports);
     shutdown.commit();
     onDurable.accept(last.oplog().durable());

@@ -140,6 +140,15 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     return full;
   }
 
+  /**
+   * Like {@link #isDiskFull}, but only the oplog counts if no flush goes to the disk. The budget of
+   * the memory engine runs out on all members alike, and its primary still accepts deletions.
+   */
+  boolean lacksDiskSpace() {
+    boolean flushesToDisk = !volatileStore && !frozen;
+    return full && (flushesToDisk || oplog.isDiskFull() || !oplog.space().hasSpare());
+  }
+
   /** Tells whether the disk keeps writes waiting. */
   public DiskStall stall() {
     return stall;

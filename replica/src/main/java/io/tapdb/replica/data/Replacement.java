@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.data;
 
+import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.port.NodePorts;
@@ -19,14 +20,8 @@ import java.util.TreeSet;
  *     then
  */
 public record Replacement(boolean store, boolean log, OpTime durabilityFloor) {
-  /** Sets the damaged files aside and makes the change, while the data are closed. */
-  void make(
-      NodePorts ports,
-      NodeSettings settings,
-      DamageRecord damage,
-      Oplog old,
-      NodeData.Change change)
-      throws IOException {
+  /** Sets the damaged files aside, while the data are closed. */
+  void setAside(NodePorts ports, DamageRecord damage) throws IOException {
     List<Damage> mended = damage.all().stream().filter(this::mends).toList();
     Set<String> parts = new TreeSet<>(log ? Set.of("oplog") : Set.of());
     Set<String> files = new TreeSet<>();
@@ -40,16 +35,35 @@ public record Replacement(boolean store, boolean log, OpTime durabilityFloor) {
     if (parts.contains(directory(Damage.Kind.LOCAL_STORE))) {
       ports.stores().discardLocalStore();
     }
+  }
+
+  /** Makes the change, after {@link #setAside}. */
+  void make(
+      NodePorts ports,
+      NodeSettings settings,
+      DamageRecord damage,
+      Oplog old,
+      NodeData.Change change)
+      throws IOException {
     if (log) {
       old.close();
-      Oplog.discard(ports.oplogDisk());
-      try (Oplog fresh = Oplog.open(ports.oplogDisk(), settings.oplog(), OpTime.NULL)) {
+      try (Oplog fresh = newLog(ports, settings)) {
         change.make(fresh);
       }
     } else {
       change.make(old);
     }
-    damage.forget(mended::contains);
+    damage.forget(this::mends);
+    damage.forgetSuspects();
+  }
+
+  private static Oplog newLog(NodePorts ports, NodeSettings settings) throws IOException {
+    try {
+      Oplog.discard(ports.oplogDisk());
+      return Oplog.open(ports.oplogDisk(), settings.oplog(), OpTime.NULL);
+    } catch (DiskFullException full) {
+      throw new NoRoomForLogException(full);
+    }
   }
 
   private boolean mends(Damage damage) {

@@ -3,9 +3,11 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.election.config.HostPort;
 import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.data.Damage;
+import io.tapdb.replica.data.NoRoomForLogException;
 import io.tapdb.replica.data.Replacement;
 import io.tapdb.replica.fitness.Repair;
 import java.io.IOException;
@@ -132,11 +134,15 @@ record CopyInstallation(SyncRepairContext context, InitialSyncMarker marker, Rep
    * acknowledged, must not be forgotten.
    */
   private static void beginAt(Oplog log, OpTime at, byte[] entry) throws IOException {
-    if (!log.has(at)) {
-      log.reset();
-      log.space().prepareSpare();
-      log.append(at, entry);
+    try {
+      if (!log.has(at)) {
+        log.reset();
+        log.space().prepareSpare();
+        log.append(at, entry);
+      }
       log.commit();
+    } catch (DiskFullException full) {
+      throw new NoRoomForLogException(full);
     }
   }
 }
