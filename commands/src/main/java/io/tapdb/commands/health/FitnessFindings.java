@@ -49,9 +49,26 @@ public final class FitnessFindings {
 
   /** Those in the answers to a survey. The silence of an unfit member is not taken for health. */
   public static List<Finding> ofOthers(SetView view, List<MemberPoll.Answer> answers) {
-    return answers.stream()
-        .flatMap(each -> each.reply() == null ? silent(view, each).stream() : in(each))
-        .toList();
+    Stream<Finding> answered =
+        answers.stream()
+            .flatMap(each -> each.reply() == null ? silent(view, each).stream() : in(each));
+    return Stream.concat(answered, fullDisks(view)).toList();
+  }
+
+  private static Stream<Finding> fullDisks(SetView view) {
+    return view.core().members().stream()
+        .filter(each -> !each.self() && each.isUp() && each.diskFull())
+        .flatMap(each -> view.config().orElseThrow().byId(each.id()).stream())
+        .map(member -> fullDisk(member.host().toString()));
+  }
+
+  private static Finding fullDisk(String host) {
+    String text =
+        "the disk of "
+            + host
+            + " is full, so it stops replicating and becomes primary only as a last resort:"
+            + " free space or enlarge it";
+    return new Finding("memberDiskFull", text, new DocWriter().put("host", host).build());
   }
 
   private static Stream<Finding> in(MemberPoll.Answer answer) {
@@ -79,7 +96,7 @@ public final class FitnessFindings {
         .flatMap(host -> view.config().orElseThrow().byHost(host))
         .flatMap(member -> view.core().member(member.id()))
         .filter(MemberView::isUp)
-        .filter(MemberView::lastResort)
+        .filter(member -> member.lastResort() && !member.diskFull())
         .map(
             unfit ->
                 new Finding(

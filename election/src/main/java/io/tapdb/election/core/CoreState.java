@@ -41,6 +41,7 @@ final class CoreState {
   private boolean tooStale;
   private boolean mayLackAcknowledged;
   private Event.FitnessChanged fitness = Event.FitnessChanged.FULL;
+  private long diskFullAt = Long.MIN_VALUE;
   private int maintenance;
   private int syncSourceId = -1;
   private long frozenUntil;
@@ -93,6 +94,7 @@ final class CoreState {
   }
 
   void fitnessChanged(Event.FitnessChanged changed) {
+    diskFullAt = isDiskFull() ? now : diskFullAt;
     fitness = changed;
   }
 
@@ -176,9 +178,23 @@ final class CoreState {
     return fitness.lastResort();
   }
 
-  /** Whether it is a last resort, and a fully fit member could be elected instead. */
+  boolean isDiskFull() {
+    return fitness.diskFull();
+  }
+
+  /** Whether its disk has not been full since the given time. */
+  boolean hasHadRoomSince(long moment) {
+    return !isDiskFull() && diskFullAt < moment;
+  }
+
+  /** Whether that member would run, and be a better primary than this last resort. */
+  boolean isFitter(Peer peer) {
+    return isDiskFull() ? peer.isCandidate() && !peer.standing().diskFull() : peer.isFitCandidate();
+  }
+
+  /** Whether it is a last resort, and a fitter member could be elected instead. */
   boolean givesWay() {
-    return isLastResort() && peers.hasFitCandidate();
+    return isLastResort() && peers.all().stream().anyMatch(this::isFitter);
   }
 
   /** How often maintenance was started and not ended. */
@@ -324,6 +340,7 @@ final class CoreState {
         configVersion(),
         host(syncSourceId),
         electionTime,
-        isLastResort());
+        isLastResort(),
+        isDiskFull());
   }
 }

@@ -79,15 +79,17 @@ public sealed interface Event {
    * @param lastResort whether it leads only while no fully fit member can: it does not take over
    *     from a primary that takes writes, is the last to be chosen for a handover, runs later than
    *     the others, and as primary hands over once a fully fit member has caught up
+   * @param diskFull whether it is out of disk space, and so ranks below other last resorts
    */
-  record FitnessChanged(OpTime durabilityFloor, boolean canLead, boolean lastResort)
+  record FitnessChanged(
+      OpTime durabilityFloor, boolean canLead, boolean lastResort, boolean diskFull)
       implements Event {
     /** Of a sound member. */
     public static final FitnessChanged FULL = new FitnessChanged(OpTime.NULL, true);
 
     /** Of a member that leads as willingly as any other, if it can lead at all. */
     public FitnessChanged(OpTime durabilityFloor, boolean canLead) {
-      this(durabilityFloor, canLead, false);
+      this(durabilityFloor, canLead, false, false);
     }
   }
 

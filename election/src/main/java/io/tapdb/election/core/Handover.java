@@ -34,8 +34,8 @@ final class Handover {
   }
 
   /**
-   * Whether this primary, as a last resort, tries now to make way for a fully fit member. If so,
-   * the members are asked afresh whether they would run.
+   * Whether this primary, as a last resort, tries now to make way for a fitter member. If so, the
+   * members are asked afresh whether they would run.
    */
   boolean beginsToMakeWay() {
     boolean due = core.isLastResort() && core.settings().handoff() && core.now() >= nextTry;
@@ -73,7 +73,7 @@ final class Handover {
     }
     for (Peer peer : StepDownAttempt.successors(core)) {
       int id = peer.id();
-      if (!refused.contains(id) && (!makesWay || peer.isFitCandidate())) {
+      if (!refused.contains(id) && (!makesWay || core.isFitter(peer))) {
         askedId = id;
         core.out.log(LogEvent.HANDOFF, "memberId", id);
         core.out.add(new Effect.AskStepUp(id));

@@ -105,7 +105,8 @@ final class Heartbeats {
             leadership == null ? 0 : leadership.electionTime(),
             core.host(core.syncSourceId()),
             electable,
-            core.isLastResort());
+            core.isLastResort(),
+            core.isDiskFull());
     boolean newer = core.config() != null && core.config().version().isNewerThan(known);
     return new HeartbeatReply(
         core.setName,

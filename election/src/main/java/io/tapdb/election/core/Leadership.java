@@ -148,7 +148,12 @@ final class Leadership {
       return;
     }
     if (!core.canLead() && !isWritable()) {
-      roles.stepDown(Cause.DAMAGED.reason());
+      roles.stepDown(Cause.DAMAGED.reason(core));
+      return;
+    }
+    if (makesWayBeforeFirstWrite()) {
+      roles.stepDown(Cause.MAKING_WAY.reason(core));
+      roles.handover().begin(Cause.MAKING_WAY);
       return;
     }
     if (!core.canLead() && !isSteppingDown()) {
@@ -169,6 +174,14 @@ final class Leadership {
     raiseConfig();
   }
 
+  /** On a full disk, the catch-up or the first entry of the term may never end. */
+  private boolean makesWayBeforeFirstWrite() {
+    return !isWritable()
+        && core.isDiskFull()
+        && StepDownAttempt.successors(core).stream().anyMatch(core::isFitter)
+        && roles.handover().beginsToMakeWay();
+  }
+
   /** Whether this member has stepped down. */
   private boolean settleAttempt() {
     StepDownAttempt wanted = attempt;
@@ -177,7 +190,7 @@ final class Leadership {
     if (ready || (late && wanted.force())) {
       attempt = null;
       core.freezeUntil(later(core.now(), wanted.frozenMillis()));
-      roles.stepDown(wanted.cause().reason());
+      roles.stepDown(wanted.cause().reason(core));
       core.out.confirm(wanted.token());
       if (core.settings().handoff()) {
         roles.handover().begin(wanted.cause());

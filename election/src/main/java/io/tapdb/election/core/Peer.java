@@ -35,6 +35,7 @@ final class Peer {
   private long seen = MemberView.NEVER;
 
   private long positionsReported = MemberView.NEVER;
+  private long diskFullAt = Long.MIN_VALUE;
 
   /** The next heartbeat to it. */
   final HeartbeatSchedule heartbeat = new HeartbeatSchedule();
@@ -82,12 +83,19 @@ final class Peer {
     return contact.upSince() != MemberView.NEVER;
   }
 
-  /** Whether it last said that it would run for election, and not just as a last resort. */
+  /** Whether it last said that it would run for election. */
+  boolean isCandidate() {
+    return state() == MemberState.SECONDARY && member.isElectable() && standing.electable();
+  }
+
+  /** Whether it would run, and not just as a last resort. */
   boolean isFitCandidate() {
-    return state() == MemberState.SECONDARY
-        && member.isElectable()
-        && standing.electable()
-        && !standing.lastResort();
+    return isCandidate() && !standing.lastResort();
+  }
+
+  /** Whether it has reported no full disk since the given time. */
+  boolean hasHadRoomSince(long moment) {
+    return !standing.diskFull() && diskFullAt < moment;
   }
 
   long seen() {
@@ -104,6 +112,7 @@ final class Peer {
 
   void heartbeatAnswered(HeartbeatReply reply, long roundTrip, long now) {
     standing = reply.standing();
+    diskFullAt = standing.diskFull() ? now : diskFullAt;
     config = reply.config();
     reported = reply.log().orElse(LogPositions.NONE);
     boolean newerThanRows = positionsReported <= heartbeat.sent();
@@ -171,6 +180,7 @@ final class Peer {
         config,
         standing.syncSource(),
         electionTime,
-        standing.lastResort());
+        standing.lastResort(),
+        standing.diskFull());
   }
 }

@@ -19,12 +19,15 @@ record StepDownAttempt(
   /** How long writes are held for a wait that nobody has asked for. */
   private static final long PATIENCE_MILLIS = 2000;
 
+  /** For so many election timeouts after it was full, a disk is taken to be at its limit. */
+  private static final int TIMEOUTS_WITH_ROOM = 2;
+
   /** Why a primary steps down. */
   enum Cause {
     ASKED("it was asked to"),
     LEAVING("this member is shutting down"),
     DAMAGED("its files are damaged"),
-    /** It leads as a last resort, and stays unless a fully fit member can take over. */
+    /** It leads as a last resort, and stays unless a fitter member can take over. */
     MAKING_WAY("another member is fully fit, and this one is not");
 
     private final String reason;
@@ -33,8 +36,10 @@ record StepDownAttempt(
       this.reason = reason;
     }
 
-    String reason() {
-      return reason;
+    String reason(CoreState core) {
+      return this == MAKING_WAY && core.isDiskFull()
+          ? "its disk is full, and other members have room"
+          : reason;
     }
   }
 
@@ -55,8 +60,9 @@ record StepDownAttempt(
     }
     if (cause == Cause.MAKING_WAY) {
       return core.isLastResort()
+          && canBeSpared(core, peer -> isCaughtUp(core, peer))
           && successors.stream()
-              .anyMatch(peer -> peer.isFitCandidate() && peer.reportedSince(begun).isPresent());
+              .anyMatch(peer -> core.isFitter(peer) && peer.reportedSince(begun).isPresent());
     }
     return successors.stream().anyMatch(Peer::isFitCandidate)
         || !core.peers.hasFitCandidate()
@@ -72,12 +78,26 @@ record StepDownAttempt(
     return Math.min(deadline, begun + PATIENCE_MILLIS);
   }
 
-  /** Whether a majority and a fully fit member would soon have all entries if writes were held. */
+  /** Whether a majority and a fitter member would soon have all entries if writes were held. */
   static boolean isFitSuccessorNear(CoreState core) {
     long recently = core.lastWritten().seconds() - core.settings().freshnessSeconds();
     Predicate<Peer> isNear = peer -> peer.isUp() && written(peer).seconds() >= recently;
     return isMajority(core, isNear)
-        && core.peers.all().stream().anyMatch(isNear.and(Peer::isFitCandidate));
+        && canBeSpared(core, isNear)
+        && core.peers.all().stream().anyMatch(isNear.and(core::isFitter));
+  }
+
+  /**
+   * A primary with a full disk would acknowledge nothing as a secondary, so the members with room
+   * that pass the test must be a write majority. Else writes that it refuses would hang instead.
+   */
+  private static boolean canBeSpared(CoreState core, Predicate<Peer> test) {
+    long since = core.now() - TIMEOUTS_WITH_ROOM * core.electionTimeout();
+    Predicate<Peer> acknowledges =
+        peer -> peer.member().isDataVoter() && peer.hasHadRoomSince(since);
+    return !core.isDiskFull()
+        || core.peers.all().stream().filter(test.and(acknowledges)).count()
+            >= core.config().writeMajority();
   }
 
   /** The members that could become primary next: last resorts last, else by priority and index. */
@@ -87,6 +107,7 @@ record StepDownAttempt(
         .filter(peer -> isCaughtUp(core, peer))
         .sorted(
             Comparator.comparing((Peer peer) -> peer.standing().lastResort())
+                .thenComparing(peer -> peer.standing().diskFull())
                 .thenComparingDouble(peer -> -peer.member().priority()))
         .toList();
   }

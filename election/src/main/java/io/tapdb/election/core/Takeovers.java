@@ -19,6 +19,11 @@ final class Takeovers {
    */
   private static final int FRESH_INCREMENTS = 1000;
 
+  /**
+   * How long a priority is ignored after a full disk, which may be full again at the next flush.
+   */
+  private static final long HOLD_DOWN_MILLIS = 600_000;
+
   private final CoreState core;
   private final RoleTransitions roles;
   private ElectionReason reason = ElectionReason.PRIORITY_TAKEOVER;
@@ -48,7 +53,10 @@ final class Takeovers {
       cancel();
       return;
     }
-    boolean priority = !core.isLastResort() && primary.member().priority() < core.self().priority();
+    boolean priority =
+        !core.isLastResort()
+            && core.hasHadRoomSince(core.now() - HOLD_DOWN_MILLIS)
+            && primary.member().priority() < core.self().priority();
     boolean catchUp = isCatchingUpWithUs(primary);
     if (!priority && !catchUp) {
       cancel();

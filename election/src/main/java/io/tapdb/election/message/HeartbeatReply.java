@@ -74,6 +74,7 @@ public record HeartbeatReply(
    * @param electable whether it would run for election
    * @param lastResort whether it leads only while no fully fit member can; versions before 0.9.0
    *     neither send nor read this
+   * @param diskFull whether it is out of disk space; also since 0.9.0
    */
   public record Standing(
       MemberState state,
@@ -82,7 +83,8 @@ public record HeartbeatReply(
       long electionTime,
       String syncSource,
       boolean electable,
-      boolean lastResort) {
+      boolean lastResort,
+      boolean diskFull) {
     /** Of a member that is fully fit. */
     public Standing(
         MemberState state,
@@ -91,7 +93,7 @@ public record HeartbeatReply(
         long electionTime,
         String syncSource,
         boolean electable) {
-      this(state, term, primaryId, electionTime, syncSource, electable, false);
+      this(state, term, primaryId, electionTime, syncSource, electable, false, false);
     }
   }
 
@@ -110,7 +112,8 @@ public record HeartbeatReply(
             fields.timestamp("electionTime"),
             fields.text("syncingTo", ""),
             fields.bool("electable"),
-            fields.bool("lastResort"));
+            fields.bool("lastResort"),
+            fields.bool("diskFull"));
     Optional<LogPositions> log =
         document.containsKey("writtenOpTime")
             ? Optional.of(
@@ -151,6 +154,9 @@ public record HeartbeatReply(
             .put("electable", standing.electable());
     if (standing.lastResort()) {
       fields.put("lastResort", true);
+    }
+    if (standing.diskFull()) {
+      fields.put("diskFull", true);
     }
     if (standing.electionTime() != 0) {
       fields.putTimestamp("electionTime", standing.electionTime());

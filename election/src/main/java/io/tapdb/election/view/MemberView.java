@@ -16,6 +16,7 @@ import io.tapdb.election.message.MemberState;
  * @param syncSource the address of its sync source, empty for none
  * @param electionTime as primary, the timestamp of its first entry; else 0
  * @param lastResort whether it leads only while no fully fit member can
+ * @param diskFull whether it is out of disk space
  */
 public record MemberView(
     int id,
@@ -26,7 +27,8 @@ public record MemberView(
     ConfigVersion config,
     String syncSource,
     long electionTime,
-    boolean lastResort) {
+    boolean lastResort,
+    boolean diskFull) {
 
   /** Of a member that is fully fit. */
   public MemberView(
@@ -38,7 +40,7 @@ public record MemberView(
       ConfigVersion config,
       String syncSource,
       long electionTime) {
-    this(id, self, state, log, contact, config, syncSource, electionTime, false);
+    this(id, self, state, log, contact, config, syncSource, electionTime, false, false);
   }
 
   /** The time of something that has not happened. */

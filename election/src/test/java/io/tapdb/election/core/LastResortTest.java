@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that lead only while no fully fit member can. Member 0 has the highest priority. */
 class LastResortTest {
-  private static final Event LAST_RESORT = new Event.FitnessChanged(OpTime.NULL, true, true);
+  private static final Event LAST_RESORT = new Event.FitnessChanged(OpTime.NULL, true, true, false);
+  private static final Event DISK_FULL = new Event.FitnessChanged(OpTime.NULL, true, true, true);
   private static final int SEEDS = 8;
 
   private VirtualSet set;
@@ -71,6 +72,56 @@ class LastResortTest {
     set.node(0).on(Event.FitnessChanged.FULL);
     set.run(15_000);
     assertThat(leadersAfter(term)).containsExactly(1, 0);
+  }
+
+  @Test
+  void aDiskAtItsLimitCostsOneHandover() {
+    led(1, 3, 2, 1);
+    long term = term();
+    for (int flush = 0; flush < 3; flush++) {
+      set.node(0).on(DISK_FULL);
+      set.run(5_000);
+      set.node(0).on(Event.FitnessChanged.FULL);
+      set.run(55_000);
+    }
+    assertThat(leadersAfter(term)).containsExactly(1);
+    set.run(600_000);
+    assertThat(leadersAfter(term)).containsExactly(1, 0);
+  }
+
+  @Test
+  void aFullDiskMakesWayEvenForALastResort() {
+    led(1, 3, 2, 1);
+    long term = term();
+    lastResort(1, 2);
+    set.node(0).on(DISK_FULL);
+    set.run(60_000);
+    assertThat(leadersAfter(term)).containsExactly(1);
+  }
+
+  @Test
+  void aFullDiskLeadsUntilAMajorityHasLastingRoom() {
+    led(1, 3, 2, 1);
+    set.transcript.setLength(0);
+    for (int round = 0; round < 4; round++) {
+      set.node(2).on(DISK_FULL);
+      set.run(5_000);
+      set.node(0).on(DISK_FULL);
+      set.node(2).on(Event.FitnessChanged.FULL);
+      set.run(10_000);
+    }
+    assertThat(set.transcript).doesNotContain("holds writes");
+    set.run(15_000);
+    assertThat(leader()).isEqualTo(1);
+  }
+
+  @Test
+  void aFullDiskMakesWayWithoutAFirstEntry() {
+    SingleCore bench = SingleCore.of(3).elected();
+    bench.beats(1, MemberState.SECONDARY, 1, SingleCore.FIRST);
+    bench.beats(2, MemberState.SECONDARY, 1, SingleCore.FIRST);
+    assertThat(bench.on(DISK_FULL).only(Effect.StepDown.class).reason()).contains("disk is full");
+    assertThat(bench.has(Effect.AskStepUp.class)).isTrue();
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class Fitness {
 
   /** What elections, routing and readiness make of a member. */
   public static Role role(FileHealth files, SearchFitness.Verdict search, boolean isPrimary) {
-    boolean isImpaired = files.isStalled() || search.lastResort();
+    boolean isImpaired = files.isStalled() || files.isDiskFull() || search.lastResort();
     Lead lead =
         switch (files.verdict().duty()) {
           case SERVES -> isImpaired ? Lead.AS_LAST_RESORT : Lead.WILLINGLY;

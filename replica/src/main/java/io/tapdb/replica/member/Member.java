@@ -165,7 +165,10 @@ public final class Member implements Membership, DataEvents {
     Role.Lead lead = role(files).lead();
     Event.FitnessChanged fit =
         new Event.FitnessChanged(
-            files.durabilityFloor(), lead != Role.Lead.NEVER, lead == Role.Lead.AS_LAST_RESORT);
+            files.durabilityFloor(),
+            lead != Role.Lead.NEVER,
+            lead == Role.Lead.AS_LAST_RESORT,
+            files.isDiskFull());
     if (!fit.equals(fitness)) {
       fitness = fit;
       core.on(fit, nowMillis()).forEach(effects::run);

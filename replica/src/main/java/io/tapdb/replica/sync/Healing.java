@@ -109,7 +109,11 @@ final class Healing {
         !suspects.isEmpty()
             && context.clock().millis() - suspects.getFirst().atMillis() > STALL_MILLIS;
     return new FileHealth(
-        damageState.verdict(), damageState.isStuck(), isStalled, damageState.durabilityFloor());
+        damageState.verdict(),
+        damageState.isStuck(),
+        isStalled,
+        data.lacksDiskSpace(),
+        damageState.durabilityFloor());
   }
 
   /** Takes an operator's request for a copy. */

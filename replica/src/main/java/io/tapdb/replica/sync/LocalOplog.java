@@ -113,7 +113,10 @@ final class LocalOplog implements AppendListener {
    * Whether an entry can be appended now; if not, there will be room when the disk has caught up.
    */
   boolean hasRoomFor(RawEntry entry) {
-    return data.oplog().hasRoomFor(entry.bytes().length + FRAME_BYTES);
+    int bytes = entry.bytes().length + FRAME_BYTES;
+    // a new term commits nothing before its first entry, and only committed entries free space
+    return data.oplog().hasRoomFor(bytes)
+        || (entry.opTime().term() > last().term() && data.oplog().hasRoomForNewTerm(bytes));
   }
 
   /** Whether an entry is too large for the oplog. */

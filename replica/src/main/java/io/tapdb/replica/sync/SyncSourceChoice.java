@@ -16,9 +16,9 @@ import java.util.function.Predicate;
  *
  * <p>A candidate must be up, readable and ahead of this member. The primary also qualifies if it is
  * not known to be ahead, because its followers learn of the next write without waiting for a
- * heartbeat. Preferred are candidates that vote (if this member votes), are not hidden, do not lag
- * far behind the primary and are not delayed more than this member. Among those the nearest one is
- * chosen, and the primary if several are equally near.
+ * heartbeat. Preferred are candidates that vote (if this member votes), are not hidden, have disk
+ * space, do not lag far behind the primary and are not delayed more than this member. Among those
+ * the nearest one is chosen, and the primary if several are equally near.
  */
 final class SyncSourceChoice {
   private static final int NOBODY = -1;
@@ -171,7 +171,12 @@ final class SyncSourceChoice {
     return (member.isVoter() || !self.isVoter())
         && !member.options().hidden()
         && member.options().secondaryDelaySecs() <= self.options().secondaryDelaySecs()
+        && !isFullSecondary(member)
         && !isFarBehind(written(member), newestKnown());
+  }
+
+  private boolean isFullSecondary(Member member) {
+    return !isPrimary(member) && view(member).filter(MemberView::diskFull).isPresent();
   }
 
   /** The primary's newest entry; without a primary there is no lag to compare. */
@@ -212,9 +217,13 @@ final class SyncSourceChoice {
 
   private String fallenBehind(Member source, SourceFacts facts) {
     OpTime at = facts.last().isAfter(written(source)) ? facts.last() : written(source);
+    boolean isExhausted = isFullSecondary(source) && !at.isAfter(last);
     for (Member other : config.members()) {
-      boolean ahead = other.id() != source.id() && isFarBehind(at, written(other));
-      if (ahead && isFit(other) && isPreferred(other)) {
+      boolean isAlternative = other.id() != source.id() && isFit(other) && isPreferred(other);
+      if (isAlternative && isExhausted && isAhead(other)) {
+        return "its disk is full, and it is behind " + other.host();
+      }
+      if (isAlternative && isFarBehind(at, written(other))) {
         return "it is more than " + settings.maxLagSecs() + " seconds behind " + other.host();
       }
     }

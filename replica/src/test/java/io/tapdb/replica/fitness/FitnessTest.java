@@ -118,6 +118,7 @@ class FitnessTest {
           # duty                | member                | lead           | canSucceed | ready
           SERVES                | fit                   | WILLINGLY      | true       | true
           SERVES                | rebuilding            | AS_LAST_RESORT | false      | false
+          SERVES                | full primary          | AS_LAST_RESORT | false      | true
           SERVES                | stuck primary stalled | AS_LAST_RESORT | false      | false
           SERVES                | stuck                 | NEVER          | false      | false
           SERVES                | stuck primary         | WILLINGLY      | true       | false
@@ -133,6 +134,7 @@ class FitnessTest {
                 Verdict.staying(duty, HealingState.NONE),
                 member.contains("stuck"),
                 member.contains("stalled"),
+                member.contains("full"),
                 OpTime.NULL),
             member.contains("rebuilding")
                 ? new SearchFitness.Verdict(true, false, false, "it rebuilds")

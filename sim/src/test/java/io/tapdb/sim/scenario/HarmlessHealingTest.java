@@ -440,6 +440,32 @@ class HarmlessHealingTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"NONE, false", "OPENING, false", "NONE, true"})
+  void aDiskThatFillsDuringTheReplacementIsWaitedFor(Rot ofStore, boolean shutsDown)
+      throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember damaged = secondary(set);
+      flush(set, damaged);
+      damaged.kill();
+      damaged.logDisk().damage(damaged.logDisk().list().getFirst(), 0, (byte) 1);
+      damaged.rot(ofStore);
+      damaged.restart();
+      set.stopWhen(() -> !damaged.node().data().use(() -> {}), 10_000);
+      damaged.diskIsFull(true);
+      writeFor(set, set.primary(), 5);
+      assertThat(damaged.messages()).anyMatch(each -> each.contains("no room for a new oplog"));
+      assertThat(health(damaged).toString()).contains("memberDiskFull");
+      damaged.diskIsFull(false);
+      if (shutsDown) {
+        damaged.shutDown();
+        damaged.restart();
+      }
+      set.until(() -> damaged.state().isReadable(), 60_000);
+      assertThat(damaged.documents("test", "c")).hasSize(100);
+    }
+  }
+
   @Test
   void anInitialSyncWithoutRoomForItsOplogTriesAgain() {
     try (TestSet set = filled(3, "")) {

@@ -77,6 +77,11 @@ public final class TestMember {
     host.kill();
   }
 
+  /** Ends the process cleanly. */
+  void shutDown() throws IOException {
+    host.stop();
+  }
+
   /** Starts the process again. */
   public void restart() {
     start(set.name());

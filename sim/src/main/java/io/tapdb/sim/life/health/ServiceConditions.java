@@ -73,12 +73,11 @@ final class ServiceConditions {
     }
   }
 
-  /** A primary does not hand over for a full disk or a slow processor. */
+  /** A primary does not hand over for a slow processor. */
   private static boolean stopsPrimary(Lasting fault, Survey survey) {
     String host = fault.host();
     boolean isPrimary = survey.inState("PRIMARY").contains(host);
     return switch (fault.kind()) {
-      case FULL_DISK -> isPrimary;
       // it may not answer in time
       case STARVATION ->
           isPrimary

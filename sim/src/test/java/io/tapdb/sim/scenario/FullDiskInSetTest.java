@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.sim.scenario;
+
+import static io.tapdb.sim.scenario.Comparing.health;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tapdb.document.bson.Doc;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Goal: the full disk of one member does not stop a set whose other members can serve. */
+class FullDiskInSetTest {
+  private static final String MAJORITY = "{w: 'majority', wtimeout: 5000}";
+
+  private static String insert(int bytes, String concern) {
+    String document = "{text: '" + "x".repeat(bytes) + "'}";
+    return "{insert: 'c', documents: [" + document + "], writeConcern: " + concern + "}";
+  }
+
+  private static TestSet started(String lastMember) {
+    TestSet set = TestSet.of(3).initiate(lastMember);
+    set.advance(5000);
+    return set;
+  }
+
+  private static List<TestMember> others(TestSet set, TestMember member) {
+    return set.members().stream().filter(each -> each != member).toList();
+  }
+
+  /** Uses up the segments that were allocated before the disk became full. */
+  private static void writeSegments(TestMember primary) {
+    for (int i = 0; i < 6; i++) {
+      primary.begin("test", insert(100_000, "{w: 1}"));
+      primary.settle();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPrimaryHandsOverAndItsSuccessorSaysWhy(boolean copiesOnWrite) {
+    try (TestSet set = started("")) {
+      TestMember full = set.primary();
+      if (copiesOnWrite) {
+        full.logDisk().copiesOnWrite();
+      }
+      full.diskIsFull(true);
+      writeSegments(full);
+      set.advance(5000);
+      assertThat(set.primary()).isNotSameAs(full);
+      set.primary().ok(insert(100_000, MAJORITY));
+      Doc health = health(set.primary());
+      assertThat(health.toString()).contains("memberDiskFull");
+      assertThat(health.get("writesStopped").bool()).isFalse();
+
+      full.diskIsFull(false);
+      set.primary().ok(insert(1, "{w: 3, wtimeout: 5000}"));
+      assertThat(full.rolledBack()).isEmpty();
+    }
+  }
+
+  @Test
+  void aPrimaryThatTheMajorityNeedsStaysAndCanStillAcknowledgeANewTerm() {
+    try (TestSet set = started("arbiterOnly: true")) {
+      TestMember full = set.primary();
+      full.diskIsFull(true);
+      for (int bytes = 1 << 16; bytes > 0; ) {
+        bytes /= full.run("test", insert(bytes, "{w: 1}")).has("code") ? 2 : 1;
+      }
+      // no-op entries are the smallest
+      set.advance(45_000);
+      assertThat(set.primary()).isSameAs(full);
+
+      full.ok("admin", "{replSetStepDown: 60}");
+      set.advance(3000);
+      assertThat(full.committed()).isEqualTo(set.primary().last());
+    }
+  }
+
+  @Test
+  void aSecondaryLeavesASourceWithAFullDisk() {
+    try (TestSet set = started("")) {
+      TestMember primary = set.primary();
+      TestMember full = others(set, primary).getFirst();
+      others(set, primary).getLast().ok("admin", "{replSetSyncFrom: '" + full + "'}");
+      set.advance(1000);
+      full.diskIsFull(true);
+      writeSegments(primary);
+      primary.ok(insert(1, MAJORITY));
+    }
+  }
+}
