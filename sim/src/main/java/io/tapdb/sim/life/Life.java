@@ -163,6 +163,7 @@ public final class Life {
     deployment.log("only lasting faults are left: %s", deployment.faults().kinds());
     loop.runFor(3L * topology.electionTimeoutMillis());
     workloads.forEach(Workload::probe);
+    maintenance.resyncAnyMember();
     onCall.forEach(OnCall::restoreService);
 
     deployment.log("the set is repaired");

@@ -36,4 +36,9 @@ public enum FaultKind {
   public boolean isTransient() {
     return compareTo(DEAD_HOST) < 0;
   }
+
+  /** Whether it changes what a member has stored, so that only a copy puts that right. */
+  public boolean isOfData() {
+    return this == STORE_DAMAGE || this == OPLOG_DAMAGE || this == SILENT_CORRUPTION;
+  }
 }

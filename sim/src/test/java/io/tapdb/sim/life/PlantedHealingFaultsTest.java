@@ -59,11 +59,7 @@ class PlantedHealingFaultsTest {
 
   @Test
   void aCopyThatCountsAsASecondWitnessIsFound() {
-    MutantLives.with(
-            Feature.HEALING,
-            FaultKind.STORE_DAMAGE,
-            FaultKind.SILENT_CORRUPTION,
-            Feature.COMPARISONS)
+    MutantLives.with(Feature.RESYNCS, FaultKind.SILENT_CORRUPTION)
         .assertFound(
             Mutant.of(Lineage.class, "copy.map(Copy::source).orElse(\"\")", "\"\""),
             Guarantee.HEALING);

@@ -38,7 +38,7 @@ class PlantedHealthFaultsTest {
 
   @Test
   void resyncIsAcceptedWithoutRoom() {
-    MutantLives.with(FaultKind.LOW_DISK_SPACE, FaultKind.SILENT_CORRUPTION)
+    MutantLives.with(Feature.RESYNCS, FaultKind.LOW_DISK_SPACE)
         .assertFound(
             Mutant.of(Fitness.class, "repair.get().bytes() > now.limits().roomBytes()", "false"),
             Guarantee.ADVICE);
@@ -46,7 +46,7 @@ class PlantedHealthFaultsTest {
 
   @Test
   void resyncIsAcceptedWhileTheSetNeedsTheMember() {
-    MutantLives.with(FaultKind.DEAD_HOST, FaultKind.SILENT_CORRUPTION)
+    MutantLives.with(Feature.RESYNCS, FaultKind.DEAD_HOST)
         .assertFound(
             Mutant.of(Fitness.class, "need == Need.MAJORITY && !need.isLasting(now)", "false"),
             Guarantee.ADVICE);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Injects the kinds of faults that a life has drawn. Lasting ones strike only the main set. */
 public final class Nemesis {
@@ -89,17 +90,15 @@ public final class Nemesis {
     }
   }
 
-  /** Faults of storage mostly do harm in combination, so some days have only those. */
+  /** Faults of storage mostly do harm in combination, so some days have most of those. */
   private List<FaultKind> drawLasting() {
     List<FaultKind> ofStorage = lastingKinds.stream().filter(OF_STORAGE::contains).toList();
-    List<FaultKind> kinds =
-        ofStorage.size() > 1 && random.nextInt(3) == 0 ? ofStorage : lastingKinds;
     int count = LASTING_A_DAY[random.nextInt(LASTING_A_DAY.length)];
-    return random
-        .ints(count, 0, kinds.size())
-        .mapToObj(kinds::get)
-        .sorted(Comparator.comparing(kind -> !LATENT.contains(kind)))
-        .toList();
+    Stream<FaultKind> kinds =
+        !ofStorage.isEmpty() && random.nextInt(3) == 0
+            ? ofStorage.stream().filter(kind -> random.nextInt(5) > 0)
+            : random.ints(count, 0, lastingKinds.size()).mapToObj(lastingKinds::get);
+    return kinds.sorted(Comparator.comparing(kind -> !LATENT.contains(kind))).toList();
   }
 
   private void injectTransient(Runnable done) {

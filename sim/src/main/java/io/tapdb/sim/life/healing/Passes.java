@@ -22,6 +22,9 @@ public final class Passes implements Workload {
   private final RandomGenerator random;
   private final RequestLoop loop;
 
+  /** On the other days a difference goes unnoticed, and may be copied. */
+  private boolean comparesToday;
+
   public Passes(Deployment deployment) {
     this.deployment = deployment;
     this.client = deployment.newClient();
@@ -31,13 +34,14 @@ public final class Passes implements Workload {
 
   @Override
   public void start() {
+    comparesToday = deployment.has(Feature.COMPARISONS) && random.nextBoolean();
     loop.start();
   }
 
   private void begin(Runnable done) {
     if (deployment.has(Feature.SCRUBS) && random.nextBoolean()) {
       client.hosts().forEach(host -> client.send(host, "admin", json("{scrub: 1}"), reply -> {}));
-    } else if (deployment.has(Feature.COMPARISONS)) {
+    } else if (comparesToday) {
       client.send("admin", json("{replSetCompare: 1}"), reply -> {});
     }
     if (random.nextInt(6) == 0) {

@@ -17,9 +17,6 @@ import java.util.function.Predicate;
  * whether they are enough.
  */
 final class ServiceConditions {
-  private static final Set<FaultKind> OF_DATA =
-      EnumSet.of(FaultKind.STORE_DAMAGE, FaultKind.OPLOG_DAMAGE, FaultKind.SILENT_CORRUPTION);
-
   /** The states of healing in which a primary keeps its role, whatever its damage breaks. */
   private static final Set<String> LIKE_LAST_COPY =
       Set.of("off", "noSource", "sourceDiffers", "stranded");
@@ -53,7 +50,7 @@ final class ServiceConditions {
   boolean update(List<Lasting> present, Predicate<String> isReady) {
     List<Lasting> before = disabling();
     faults.stream()
-        .filter(fault -> OF_DATA.contains(fault.kind()) && !present.contains(fault))
+        .filter(fault -> fault.kind().isOfData() && !present.contains(fault))
         .forEach(replaced -> incomplete.add(replaced.host()));
     incomplete.removeIf(isReady);
     faults = present;

@@ -27,6 +27,8 @@ public enum Feature {
   AUTH,
   ROLLING_RESTARTS,
   RECONFIGS,
+  /** The operator runs {@code resync} on any member, whatever state the set is in. */
+  RESYNCS,
   /** The operator does what health advises. Part of every life. */
   ADVICE
 }

@@ -9,6 +9,9 @@ import io.tapdb.sim.life.model.Deployment;
 import io.tapdb.sim.life.model.Feature;
 import io.tapdb.sim.life.model.Machines;
 import io.tapdb.sim.life.model.Reply;
+import io.tapdb.sim.set.FaultKind;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,6 +24,7 @@ public final class Maintenance {
   private final Machines machines;
   private final Client client;
   private final Reconfigurations reconfigurations;
+  private final Runbook runbook;
   private final RandomGenerator random;
 
   public Maintenance(Deployment deployment, Machines machines) {
@@ -28,6 +32,7 @@ public final class Maintenance {
     this.machines = machines;
     this.client = deployment.newClient();
     this.reconfigurations = new Reconfigurations(deployment, client, machines);
+    this.runbook = new Runbook(deployment, client, machines);
     this.random = deployment.newRandom();
   }
 
@@ -42,6 +47,29 @@ public final class Maintenance {
     if (deployment.has(Feature.ROLLING_RESTARTS) && random.nextInt(4) == 0) {
       deployment.runFor(random.nextLong(10_000));
       reconfigurations.committed().ifPresent(this::restartOneByOne);
+    }
+  }
+
+  /** On some days, recopies a member without a look at health, and relies on the refusals. */
+  public void resyncAnyMember() {
+    if (deployment.has(Feature.RESYNCS) && random.nextBoolean()) {
+      reconfigurations.committed().map(Configuration::of).ifPresent(this::resyncAnyOf);
+    }
+  }
+
+  private void resyncAnyOf(Configuration config) {
+    List<String> hosts = new ArrayList<>(config.hosts(Configuration.Member::hasData));
+    Collections.shuffle(hosts, random);
+    String host = hosts.getFirst();
+    // the source may differ unnoticed, and the spare may be copying it
+    boolean leavesIntactCopy =
+        config.hosts(Configuration.Member::isDataVoter).stream()
+            .filter(other -> !other.equals(host) && !other.equals(client.hosts().getLast()))
+            .anyMatch(other -> deployment.faults().of(other).stream().noneMatch(FaultKind::isOfData));
+    if (leavesIntactCopy) {
+      String from = random.nextBoolean() ? "" : ", from: '" + hosts.getLast() + "'";
+      deployment.reached(Feature.RESYNCS);
+      runbook.resync(host, "{resync: 1" + from + "}", config);
     }
   }
 

@@ -197,7 +197,8 @@ final class Runbook {
             });
   }
 
-  private void resync(String host, String command, Configuration config) {
+  /** Runs a {@code resync}, judges whether the member may accept it, and waits for the copy. */
+  void resync(String host, String command, Configuration config) {
     boolean isForced = command.contains("force");
     boolean isServing = !isForced && Canary.write(client).isOk() && machines.isReady(host);
     Optional<String> objection = AdviceRules.objectionToResync(config, host, faults::of, isServing);
