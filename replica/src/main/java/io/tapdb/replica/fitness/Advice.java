@@ -143,8 +143,7 @@ final class Advice {
   static List<Member> missed(Situation now, Need need) {
     List<Member> all = need == Need.PRIMARY ? now.config().electable() : now.config().dataVoters();
     List<Integer> present =
-        now.peers().stream()
-            .filter(each -> Need.helps(now, each) && !each.report().announced())
+        Need.remaining(now).stream()
             .filter(each -> need != Need.PRIMARY || Need.canSucceed(each))
             .map(each -> each.member().id())
             .toList();

@@ -10,9 +10,15 @@ import java.util.List;
  *
  * @param divergent the members that comparisons have found to differ, as far as this one knows
  * @param announced whether it is about to leave service, so that nobody may count on it
+ * @param unreachable the members that do not answer its heartbeats; none from earlier releases
  */
 public record FitnessReport(
-    Store store, Log log, Service service, boolean announced, List<String> divergent) {
+    Store store,
+    Log log,
+    Service service,
+    boolean announced,
+    List<String> divergent,
+    List<String> unreachable) {
   /**
    * Its stable store.
    *

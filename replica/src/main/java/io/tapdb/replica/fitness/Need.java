@@ -4,6 +4,7 @@ package io.tapdb.replica.fitness;
 import io.tapdb.election.config.Member;
 import io.tapdb.replica.fitness.FitnessReport.Service;
 import io.tapdb.replica.fitness.Situation.Peer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -25,8 +26,7 @@ enum Need {
 
   /** The need for this member if only these others stay. */
   static Need among(Situation now, Predicate<Peer> stays) {
-    List<Peer> present =
-        now.peers().stream().filter(stays).filter(each -> helps(now, each)).toList();
+    List<Peer> present = remaining(now, stays);
     if (now.self().isElectable() && present.stream().noneMatch(Need::canSucceed)) {
       return PRIMARY;
     }
@@ -35,16 +35,35 @@ enum Need {
 
   /** The need for the acknowledgements of this member alone, which {@link #PRIMARY} may hide. */
   static Need forWrites(Situation now) {
-    return forWrites(
-        now,
-        now.peers().stream()
-            .filter(each -> !each.report().announced() && helps(now, each))
-            .toList());
+    return forWrites(now, remaining(now));
   }
 
   private static Need forWrites(Situation now, List<Peer> present) {
     long voters = present.stream().map(Peer::member).filter(Member::isDataVoter).count();
     return now.self().isDataVoter() && voters < now.config().writeMajority() ? MAJORITY : NONE;
+  }
+
+  /** The members that would acknowledge writes once this one has left. */
+  static List<Peer> remaining(Situation now) {
+    return remaining(now, peer -> !peer.report().announced());
+  }
+
+  /**
+   * A member that does not reach the primary may get its entries only through this one, and does
+   * not count. If the primary is not among them, the best connected member stands in for the next.
+   */
+  private static List<Peer> remaining(Situation now, Predicate<Peer> stays) {
+    List<Peer> helping =
+        now.peers().stream().filter(stays).filter(each -> helps(now, each)).toList();
+    List<Peer> primary =
+        helping.stream()
+            .filter(each -> each.member().id() == now.view().role().primaryId())
+            .toList();
+    return (primary.isEmpty() ? helping : primary)
+        .stream()
+            .map(leader -> helping.stream().filter(each -> each.reaches(leader)).toList())
+            .max(Comparator.comparingInt(List::size))
+            .orElse(List.of());
   }
 
   /** Whether the set has this need even when all its members are well. */

@@ -81,7 +81,11 @@ public record Situation(CoreView view, Own own, Limits limits, List<Peer> peers)
       OpTime first,
       OpTime last,
       List<OpTime> had,
-      boolean hasFailed) {}
+      boolean hasFailed) {
+    boolean reaches(Peer other) {
+      return !report.unreachable().contains(other.member.host().toString());
+    }
+  }
 
   SetConfig config() {
     return view.config().orElseThrow();

@@ -46,7 +46,16 @@ public final class FitnessReports {
                 || !view.role().state().isReadable()),
         service(data, view.role(), part, nowNanos / NANOS_PER_MILLI),
         damageState.verdict().announces(),
-        divergent(data, view));
+        divergent(data, view),
+        unreachable(view));
+  }
+
+  private static List<String> unreachable(CoreView view) {
+    return view.members().stream()
+        .filter(each -> !each.self() && !each.isUp())
+        .flatMap(each -> view.config().flatMap(config -> config.byId(each.id())).stream())
+        .map(member -> member.host().toString())
+        .toList();
   }
 
   /** A copy has the faults of its source, even if no comparison has seen it yet. */
@@ -83,7 +92,8 @@ public final class FitnessReports {
         .put("stuck", report.service() == Service.STUCK)
         .put("service", report.service().name())
         .put("announced", report.announced())
-        .putTexts("odd", report.divergent());
+        .putTexts("odd", report.divergent())
+        .putTexts("unreachable", report.unreachable());
     OpTimeField.put(reply, "storeAt", report.store().at());
     return OpTimeField.put(reply, "intactFrom", report.log().intactFrom());
   }
@@ -106,7 +116,12 @@ public final class FitnessReports {
             isSet(reply, "owes") || (!reply.has("service") && !seen.isReadable())),
         service(reply, seen),
         isSet(reply, "announced"),
-        reply.get("odd").isArray() ? reply.get("odd").doc().values(Value::string) : List.of());
+        hosts(reply, "odd"),
+        hosts(reply, "unreachable"));
+  }
+
+  private static List<String> hosts(Doc reply, String name) {
+    return reply.get(name).isArray() ? reply.get(name).doc().values(Value::string) : List.of();
   }
 
   private static Service service(Doc reply, MemberState seen) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,6 +52,9 @@ class FitnessTest {
           passive         | store aside spent            | arbiter         | SERVES_AS_LAST_RESORT            | tooOften        |
           fit             | store announced              | store aside     | STANDS_ASIDE, announces          | copying         | STORE a
           passive         | store stuck                  | arbiter         | STANDS_ASIDE, announces          | copying         | STORE a
+          # a and c do not reach each other
+          primary no-c    | store announced              | no-a            | SERVES_AS_LAST_RESORT            | neededBySet     |
+          no-c            | store announced primary      | no-a            | SERVES_AS_LAST_RESORT            | neededBySet     |
           # two at once
           store announced | store announced              | fit             | SERVES_AS_LAST_RESORT            | neededBySet     |
           fit             | store announced              | store announced | SERVES_AS_LAST_RESORT, announces | neededBySet     |
@@ -95,6 +99,7 @@ class FitnessTest {
           primary           | fit     | arbiter | false  |
           primary           | fit     | down    | false  | majority
           primary           | fit     | down    | true   |
+          primary no-c      | fit     | no-a    | false  | Wait for c
           primary impaired  | fit     | down    | false  | majority
           primary impaired  | fit     | arbiter | false  |
           primary           | full    | fit     | true   | room
@@ -235,7 +240,11 @@ class FitnessTest {
         new FitnessReport.Log(is.contains("damagedLog"), intactFrom(is), false),
         service(is),
         is.contains("announced"),
-        divergent);
+        divergent,
+        Stream.of("a", "c")
+            .filter(host -> is.contains("no-" + host))
+            .map(host -> host + ":1")
+            .toList());
   }
 
   private static OpTime intactFrom(Set<String> is) {

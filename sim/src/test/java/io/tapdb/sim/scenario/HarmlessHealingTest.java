@@ -148,6 +148,21 @@ class HarmlessHealingTest {
   }
 
   @Test
+  void aMemberStaysWhileAnotherReplicatesOnlyThroughIt() {
+    try (TestSet set = filled(3, "")) {
+      TestMember primary = set.primary();
+      List<TestMember> two = secondaries(set);
+      set.separate(primary, two.getLast());
+      writeFor(set, primary, 30);
+
+      scrubFindsTable(two.getFirst());
+
+      writeFor(set, primary, 3);
+      assertThat(healing(two.getFirst())).isEqualTo("neededBySet");
+    }
+  }
+
+  @Test
   void twoThatFindDamageTogetherHealOneAfterTheOther() {
     try (TestSet set = filled(3, "")) {
       List<TestMember> two = secondaries(set);

@@ -184,6 +184,12 @@ public final class TestSet implements AutoCloseable {
     }
   }
 
+  /** Cuts two members off from each other. */
+  public void separate(TestMember one, TestMember other) {
+    cut(one, other, true);
+    cut(other, one, true);
+  }
+
   /** Breaks the connections of a member to all others. */
   public void breakConnections(TestMember member) {
     for (TestMember other : members) {
