@@ -30,6 +30,7 @@ public final class AvailabilityChecker implements Workload {
   private final Machines machines;
   private final Client client;
   private final Surveyor surveyor;
+  private final Departures departures;
   private Optional<Day> today = Optional.empty();
 
   public AvailabilityChecker(Deployment deployment, Machines machines) {
@@ -37,6 +38,7 @@ public final class AvailabilityChecker implements Workload {
     this.machines = machines;
     this.client = deployment.newClient();
     this.surveyor = new Surveyor(deployment, client);
+    this.departures = new Departures(deployment, client, machines);
   }
 
   @Override
@@ -85,6 +87,7 @@ public final class AvailabilityChecker implements Workload {
     }
 
     private void sample() {
+      departures.sample();
       int before = disturbances;
       disturbances = deployment.operatorLog().disturbances();
       if (conditions.update(deployment.faults().lasting(), machines::isReady)

@@ -6,7 +6,6 @@ import io.tapdb.sim.life.model.Guarantee;
 import io.tapdb.sim.life.model.InjectedFaults.Lasting;
 import io.tapdb.sim.set.FaultKind;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

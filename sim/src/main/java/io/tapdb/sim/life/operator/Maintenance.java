@@ -65,7 +65,8 @@ public final class Maintenance {
     boolean leavesIntactCopy =
         config.hosts(Configuration.Member::isDataVoter).stream()
             .filter(other -> !other.equals(host) && !other.equals(client.hosts().getLast()))
-            .anyMatch(other -> deployment.faults().of(other).stream().noneMatch(FaultKind::isOfData));
+            .anyMatch(
+                other -> deployment.faults().of(other).stream().noneMatch(FaultKind::isOfData));
     if (leavesIntactCopy) {
       String from = random.nextBoolean() ? "" : ", from: '" + hosts.getLast() + "'";
       deployment.reached(Feature.RESYNCS);

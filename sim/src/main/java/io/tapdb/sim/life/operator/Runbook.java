@@ -75,6 +75,7 @@ final class Runbook {
           "noPrimaryNoMajority",
           "commitPointHeld",
           "diskFull",
+          "memberDiskFull",
           "diskStalled" ->
           repairNamed(finding, stage);
       default -> {
