@@ -23,7 +23,6 @@ final class LifeOptions {
   @Option(
       names = "--features",
       split = ",",
-      arity = "0..1",
       paramLabel = "NAME",
       description = "replaces the features of a life: ${COMPLETION-CANDIDATES}")
   private Set<Feature> features;
@@ -31,10 +30,12 @@ final class LifeOptions {
   @Option(
       names = "--faults",
       split = ",",
-      arity = "0..1",
       paramLabel = "NAME",
       description = "replaces the faults of a life: ${COMPLETION-CANDIDATES}")
   private Set<FaultKind> faults;
+
+  @Option(names = "--no-faults", description = "plays a life without faults")
+  private boolean isFaultless;
 
   @Option(
       names = "--pairs",
@@ -52,7 +53,9 @@ final class LifeOptions {
     if (features != null) {
       plan = plan.withFeatures(features);
     }
-    if (faults != null) {
+    if (isFaultless) {
+      plan = plan.withFaults(Set.of());
+    } else if (faults != null) {
       plan = plan.withFaults(faults);
     }
     Life.Outcome outcome = Life.play(plan, log);

@@ -78,10 +78,11 @@ public record LifePlan(long seed, int days, Set<Feature> features, Set<FaultKind
   /** The options of {@code tapdb sim}, besides the seed, that play this life. */
   String options() {
     LifePlan drawn = draw(seed);
+    String ofFaults = faults.isEmpty() ? " --no-faults" : " --faults " + names(faults);
     return "--life"
         + (days == drawn.days ? "" : " --steps " + days)
         + (features.equals(drawn.features) ? "" : " --features " + names(features))
-        + (faults.equals(drawn.faults) ? "" : " --faults " + names(faults));
+        + (faults.equals(drawn.faults) ? "" : ofFaults);
   }
 
   @Override

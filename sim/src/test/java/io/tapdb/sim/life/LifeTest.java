@@ -67,6 +67,7 @@ class LifeTest {
     assertThat(plan.options()).isEqualTo("--life");
     assertThat(plan.withDays(3).withFaults(Set.of(FaultKind.PAUSE, FaultKind.KILL)).options())
         .isEqualTo("--life --steps 3 --faults kill,pause");
+    assertThat(plan.withFaults(Set.of()).options()).isEqualTo("--life --no-faults");
   }
 
   @Test
