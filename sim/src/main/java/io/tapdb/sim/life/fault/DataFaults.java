@@ -42,14 +42,14 @@ final class DataFaults {
     this.corruption = new SilentCorruption(targets);
   }
 
-  /** At times strikes a second member too, as with disks of one batch. */
+  /** Often strikes a second member too, as with disks of one batch. */
   boolean damageStores(SimMember host) {
     if (!mayStrike(host)) {
       return false;
     }
     Rot rot = ROTS.get(random.nextInt(ROTS.size()));
     damageStore(host, rot);
-    if (random.nextInt(3) == 0) {
+    if (random.nextBoolean()) {
       targets.candidates(FaultKind.STORE_DAMAGE).stream()
           .filter(this::mayStrike)
           .findFirst()

@@ -13,7 +13,9 @@ import io.tapdb.sim.life.model.LogLine;
 import io.tapdb.sim.life.model.Reply;
 import io.tapdb.sim.set.FaultKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -37,6 +39,10 @@ final class HealingAudit {
   private final ScrubRules scrubs = new ScrubRules();
   private final ComparisonRules comparisons = new ComparisonRules();
   private final List<Long> healedWallMillis = new ArrayList<>();
+
+  /** Since when the member has reported that a host may be wrong. */
+  private final Map<String, Long> suspectedMillis = new HashMap<>();
+
   private HealingCopy copy = new HealingCopy(0, List.of(), false);
   private long dayStartMillis;
 
@@ -67,6 +73,7 @@ final class HealingAudit {
   }
 
   void startDay() {
+    suspectedMillis.clear();
     dayStartMillis = deployment.millis();
   }
 
@@ -111,13 +118,15 @@ final class HealingAudit {
   }
 
   private void askForSuspects() {
-    if (deployment.faults().of(host).contains(FaultKind.STORE_DAMAGE)) {
-      client.send(
-          host,
-          "admin",
-          json("{replSetHealth: 'own'}"),
-          health -> copy.suspects(suspectsIn(health), deployment.millis()));
-    }
+    client.send(
+        host,
+        "admin",
+        json("{replSetHealth: 'own'}"),
+        health -> {
+          List<String> suspects = suspectsIn(health);
+          suspectedMillis.keySet().retainAll(suspects);
+          suspects.forEach(each -> suspectedMillis.putIfAbsent(each, deployment.millis()));
+        });
   }
 
   /** The odd members, or all that differ if there is no majority. */
@@ -133,7 +142,7 @@ final class HealingAudit {
   private void healed(LogLine line) {
     deployment.reached(Feature.HEALING);
     healedWallMillis.add(deployment.wallMillis());
-    judge(line, copy.healed(line, faults()));
+    judge(line, copy.healed(line, suspectedMillis));
   }
 
   private List<Lasting> faults() {

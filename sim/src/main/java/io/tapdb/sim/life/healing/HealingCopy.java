@@ -4,7 +4,6 @@ package io.tapdb.sim.life.healing;
 import io.tapdb.sim.life.model.InjectedFaults.Lasting;
 import io.tapdb.sim.life.model.LogLine;
 import io.tapdb.sim.set.FaultKind;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +23,6 @@ final class HealingCopy {
   private final boolean isForOldEntries;
   private final boolean lacksRoom;
 
-  /** Since when the member has reported that a host may be wrong. */
-  private final Map<String, Long> suspectedMillis = new HashMap<>();
-
   /** A copy that begins now; {@code isForStore} if the member has reported damage in its store. */
   HealingCopy(long millis, List<Lasting> ofHost, boolean isForStore) {
     this.isForOldEntries =
@@ -40,14 +36,8 @@ final class HealingCopy {
                     fault -> WITHOUT_ROOM.contains(fault.kind()) && fault.sinceMillis() < millis);
   }
 
-  /** Notes the hosts that the member's own health report says may be wrong. */
-  void suspects(List<String> hosts, long millis) {
-    suspectedMillis.keySet().retainAll(hosts);
-    hosts.forEach(host -> suspectedMillis.putIfAbsent(host, millis));
-  }
-
-  /** What harm the healing has done. */
-  Optional<String> healed(LogLine line, List<Lasting> ofHost) {
+  /** What harm the healing has done, given since when the member has suspected each host. */
+  Optional<String> healed(LogLine line, Map<String, Long> suspectedMillis) {
     if (isForOldEntries) {
       return Optional.of("damage in flushed oplog entries has cost a copy");
     }
@@ -60,7 +50,6 @@ final class HealingCopy {
     long known =
         line.millis() - suspectedMillis.getOrDefault(line.text("syncSource"), line.millis());
     return known > REACTION_MILLIS
-            && ofHost.stream().anyMatch(fault -> fault.kind() == FaultKind.SILENT_CORRUPTION)
         ? Optional.of("a store was replaced by one that was known to differ")
         : Optional.empty();
   }

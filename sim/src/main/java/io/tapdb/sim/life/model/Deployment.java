@@ -8,8 +8,10 @@ import io.tapdb.sim.set.SimSet;
 import io.tapdb.sim.set.World;
 import io.tapdb.sim.time.DriftingClock;
 import io.tapdb.sim.time.ProcessRun;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -31,6 +33,9 @@ public final class Deployment {
   private final InjectedFaults faults;
   private final PairCoverage pairs = new PairCoverage();
   private final OperatorLog operatorLog = new OperatorLog();
+
+  /** Keeps log lines in their order, which the events that deliver them need not have. */
+  private final Queue<Runnable> unread = new ArrayDeque<>();
 
   /** A deployment of one set, or of one and its standby. */
   public Deployment(
@@ -102,7 +107,8 @@ public final class Deployment {
         (member, event) -> {
           if (event.id() == id) {
             LogLine line = new LogLine(member.address().toString(), millis(), event.attributes());
-            later(0, () -> reader.accept(line));
+            unread.add(() -> reader.accept(line));
+            later(0, () -> unread.remove().run());
           }
         });
   }

@@ -8,6 +8,7 @@ import io.tapdb.sim.life.model.InjectedFaults.Lasting;
 import io.tapdb.sim.life.model.LogLine;
 import io.tapdb.sim.set.FaultKind;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Goal: the rules of the healing checker object to harm, and only to harm. */
@@ -60,8 +61,7 @@ class HealingRulesTest {
   void copyingAWrongMemberIsHarmOnceTheDifferenceIsKnown() {
     HealingCopy copy = new HealingCopy(2000, fault(FaultKind.STORE_DAMAGE), true);
     LogLine healed = line(20_000, "{syncSource: 'b', keptStore: false}");
-    assertThat(copy.healed(healed, fault(FaultKind.SILENT_CORRUPTION))).isEmpty();
-    copy.suspects(List.of("b"), 2000);
-    assertThat(copy.healed(healed, fault(FaultKind.SILENT_CORRUPTION))).isPresent();
+    assertThat(copy.healed(healed, Map.of("c", 2000L))).isEmpty();
+    assertThat(copy.healed(healed, Map.of("b", 2000L))).isPresent();
   }
 }
