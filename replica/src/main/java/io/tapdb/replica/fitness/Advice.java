@@ -2,6 +2,7 @@
 package io.tapdb.replica.fitness;
 
 import io.tapdb.election.config.Member;
+import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.fitness.HealingState.Step;
 import io.tapdb.replica.fitness.Situation.LogState;
 import io.tapdb.replica.fitness.Situation.Peer;
@@ -141,9 +142,11 @@ final class Advice {
 
   /** The members that are configured to meet a need, and do not. */
   static List<Member> missed(Situation now, Need need) {
-    List<Member> all = need == Need.PRIMARY ? now.config().electable() : now.config().dataVoters();
+    SetConfig config = now.config().asConfigured();
+    List<Member> all = need == Need.PRIMARY ? config.electable() : config.dataVoters();
     List<Integer> present =
         Need.remaining(now).stream()
+            .filter(each -> each.member().isVoter())
             .filter(each -> need != Need.PRIMARY || Need.canSucceed(each))
             .map(each -> each.member().id())
             .toList();

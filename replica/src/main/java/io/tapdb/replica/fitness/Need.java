@@ -2,6 +2,7 @@
 package io.tapdb.replica.fitness;
 
 import io.tapdb.election.config.Member;
+import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.fitness.FitnessReport.Service;
 import io.tapdb.replica.fitness.Situation.Peer;
 import java.util.Comparator;
@@ -66,12 +67,15 @@ enum Need {
             .orElse(List.of());
   }
 
-  /** Whether the set has this need even when all its members are well. */
+  /**
+   * Whether the set has this need even when all its members are well, and new ones have their vote.
+   */
   boolean isLasting(Situation now) {
+    SetConfig config = now.config().asConfigured();
     return switch (this) {
       case NONE -> false;
-      case PRIMARY -> now.config().electable().size() == 1;
-      case MAJORITY -> now.config().dataVoters().size() <= now.config().writeMajority();
+      case PRIMARY -> config.electable().size() == 1;
+      case MAJORITY -> config.dataVoters().size() <= config.writeMajority();
     };
   }
 

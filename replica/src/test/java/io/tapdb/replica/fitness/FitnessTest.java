@@ -99,6 +99,7 @@ class FitnessTest {
           primary           | fit     | arbiter | false  |
           primary           | fit     | down    | false  | majority
           primary           | fit     | down    | true   |
+          primary           | fit     | new     | false  | Wait for c
           primary no-c      | fit     | no-a    | false  | Wait for c
           primary impaired  | fit     | down    | false  | majority
           primary impaired  | fit     | arbiter | false  |
@@ -178,7 +179,9 @@ class FitnessTest {
     int primary = -1;
     for (int id = 0; id < described.length; id++) {
       Set<String> is = Set.of(described[id].split(" "));
-      Member member = Member.of(id, new HostPort(Character.toString('a' + id), 1), options(is));
+      Member member =
+          Member.of(id, new HostPort(Character.toString('a' + id), 1), options(is))
+              .withNewlyAdded(is.contains("new"));
       members.add(member);
       primary = is.contains("primary") ? id : primary;
       if (is.contains("divergent")) {
