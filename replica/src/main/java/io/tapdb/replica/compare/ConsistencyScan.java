@@ -120,8 +120,12 @@ final class ConsistencyScan {
     own = readOwn();
     if (own.isRefused()) {
       leaveOut(self(), own.refusal());
-      leaveOutRest();
-      return;
+      // the others are compared all the same: a damaged primary heals only from one that is found
+      // equal
+      if (asked.size() < 2) {
+        leaveOutRest();
+        return;
+      }
     }
     request = own.end() == null ? request : request.upTo(own.end());
     peers.ask(asked, request, checksums -> guarded(() -> compare(checksums)));
@@ -180,12 +184,21 @@ final class ConsistencyScan {
             .filter(Objects::nonNull)
             .min(Arrays::compareUnsigned)
             .orElse(null);
-    checksums.put(self(), own);
-    long bytes = own.sum().bytes();
+    if (!own.isRefused()) {
+      checksums.put(self(), own);
+    } else if (checksums.size() < 2) {
+      leaveOutRest();
+      return;
+    }
+    RangeChecksum reference = referenceOf(checksums);
+    long bytes = reference.sum().bytes();
     long nanos = checksums.values().stream().mapToLong(RangeChecksum::nanos).sum();
-    if (!lists
-        && (earlyEnd != null
-            || checksums.values().stream().anyMatch(each -> !each.sum().equals(own.sum())))) {
+    // without the primary's checksum, the first answers only tell where the range ends
+    boolean isUnequal =
+        earlyEnd != null
+            ? !own.isRefused()
+            : checksums.values().stream().anyMatch(each -> !each.sum().equals(reference.sum()));
+    if (!lists && isUnequal) {
       owner.countUnequalRange();
       lists = true;
       listEnd = request.range().high();
@@ -198,11 +211,17 @@ final class ConsistencyScan {
     }
   }
 
+  private RangeChecksum referenceOf(Map<String, RangeChecksum> checksums) {
+    return own.isRefused() ? checksums.values().iterator().next() : own;
+  }
+
   private void advance(Map<String, RangeChecksum> checksums, long bytes, long nanos) {
     byte[] end = request.range().high();
     results =
         results.with(
-            results.newest().advanced(end, checksums.size() > 1 ? own.sum().entries() : 0));
+            results
+                .newest()
+                .advanced(end, checksums.size() > 1 ? referenceOf(checksums).sum().entries() : 0));
     if (lists && !name(checksums)) {
       leaveOut(self(), TOO_MANY);
       leaveOutRest();
