@@ -19,16 +19,23 @@ final class CatchUp {
   /** How long to wait for the positions of members that may be ahead. */
   private static final long HEARING_MILLIS = 300;
 
+  /** The least time that a catch-up without a limit waits for its next entry. */
+  private static final long STALL_MILLIS = 30_000;
+
   private final CoreState core;
   private final ElectionCounters tally;
   private final long begun;
   private final Set<Integer> awaited = new LinkedHashSet<>();
   private OpTime target = OpTime.NULL;
+  private OpTime reached;
+  private long progressedAt;
 
   CatchUp(CoreState core, ElectionCounters tally, Set<Integer> granted) {
     this.core = core;
     this.tally = tally;
     begun = core.now();
+    reached = core.lastWritten();
+    progressedAt = begun;
     for (Peer peer : core.peers.all()) {
       // a member that granted its vote is not ahead, and one that is down does not report
       boolean mayBeAhead = !peer.member().isArbiter() && !granted.contains(peer.id());
@@ -45,15 +52,22 @@ final class CatchUp {
 
   /** When to call {@link #settle} again if no event comes before. */
   long wakeUp() {
+    return awaited.isEmpty() ? deadline() : Math.min(deadline(), begun + HEARING_MILLIS);
+  }
+
+  /**
+   * Even without a limit, a source that cannot send its entries must not keep the set from writing.
+   * It first gets the time to take over, which would save them.
+   */
+  private long deadline() {
     long timeout = core.timeouts().catchUpTimeoutMillis();
-    long end = timeout < 0 ? Long.MAX_VALUE : begun + timeout;
-    return awaited.isEmpty() ? end : Math.min(end, begun + HEARING_MILLIS);
+    long takeover = Math.max(STALL_MILLIS, core.timeouts().catchUpTakeoverDelayMillis());
+    return timeout < 0 ? progressedAt + takeover + core.electionTimeout() : begun + timeout;
   }
 
   /** The outcome, or empty while the catch-up continues. */
   Optional<String> settle(long term) {
-    int timeout = core.timeouts().catchUpTimeoutMillis();
-    if (timeout == 0) {
+    if (core.timeouts().catchUpTimeoutMillis() == 0) {
       return Optional.of("numCatchUpsSkipped");
     }
     if (!awaited.isEmpty() && core.now() < begun + HEARING_MILLIS) {
@@ -65,7 +79,12 @@ final class CatchUp {
       boolean wasAhead = target.equals(OpTime.NULL);
       return Optional.of(wasAhead ? "numCatchUpsAlreadyCaughtUp" : "numCatchUpsSucceeded");
     }
-    if (timeout > 0 && core.now() >= begun + timeout) {
+    // on a full disk, giving up would lose the entries and gain no write
+    if (core.lastWritten().isAfter(reached) || core.isDiskFull()) {
+      reached = core.lastWritten();
+      progressedAt = core.now();
+    }
+    if (core.now() >= deadline()) {
       return Optional.of("numCatchUpsTimedOut");
     }
     if (!furthest.equals(target)) {

@@ -110,6 +110,21 @@ class LeadershipTest {
   }
 
   @Test
+  void aCatchUpWithoutLimitEndsWhenNoEntryArrives() {
+    SingleCore bench = elected(-1);
+    int seconds = 0;
+    while (phase(bench) == LeaderPhase.CATCH_UP && seconds < 100) {
+      bench.beats(3, MemberState.SECONDARY, 1, FAR).beats(4, MemberState.SECONDARY, 1, FAR);
+      bench.after(1_000);
+      if (++seconds == 25) {
+        bench.wrote(SingleCore.SECOND);
+      }
+    }
+    assertThat(seconds).isEqualTo(25 + 40);
+    assertThat(counter(bench, "numCatchUpsTimedOut")).isEqualTo(1);
+  }
+
+  @Test
   void thereIsNoCatchUpWhereItHasNoTime() {
     SingleCore bench = elected(0);
     assertThat(bench.has(Effect.BeginDrain.class)).isTrue();

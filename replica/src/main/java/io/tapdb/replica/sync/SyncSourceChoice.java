@@ -72,9 +72,9 @@ final class SyncSourceChoice {
         : nearest(member -> isFit(member) && !denied.test(member));
   }
 
-  /** A catch-up source: any of these that is ahead of this member; nothing else matters. */
+  /** A catch-up source: any of these that is ahead of this member, even if it is not readable. */
   Optional<Member> chooseAmong(Predicate<Member> candidate) {
-    return nearest(member -> candidate.test(member) && isUsable(member) && isAhead(member));
+    return nearest(member -> candidate.test(member) && answers(member) && isAhead(member));
   }
 
   /**
@@ -151,12 +151,15 @@ final class SyncSourceChoice {
   }
 
   private boolean isUsable(Member member) {
-    Optional<MemberView> seen = view(member);
+    return answers(member)
+        && (isPrimary(member) || view(member).orElseThrow().state().isReadable());
+  }
+
+  /** Whether it is another member with data, and up. */
+  private boolean answers(Member member) {
     return member.id() != self.id()
         && !member.isArbiter()
-        && seen.isPresent()
-        && seen.get().isUp()
-        && (isPrimary(member) || seen.get().state().isReadable());
+        && view(member).filter(MemberView::isUp).isPresent();
   }
 
   private boolean isAhead(Member member) {

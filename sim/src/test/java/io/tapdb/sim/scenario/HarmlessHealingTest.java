@@ -163,6 +163,46 @@ class HarmlessHealingTest {
   }
 
   @Test
+  void aNewPrimaryCatchesUpFromAMemberThatStandsAside() {
+    try (TestSet set = filled(5, "")) {
+      TestMember primary = set.primary();
+      TestMember aside = secondary(set);
+      aside.roomForCopy(false);
+      scrubFindsTable(aside);
+      set.until(() -> aside.state() == MemberState.RECOVERING, 3000);
+      set.advance(3000);
+      secondaries(set).forEach(each -> set.separate(primary, each));
+      primary.ok("{insert: 'w', documents: [{}], writeConcern: {w: 2}}");
+
+      primary.kill();
+
+      set.until(() -> set.writable().isPresent(), 30_000);
+      assertThat(set.primary().documents("test", "w")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aPrimaryThatCannotReadLetsTheOthersBeFoundEqualAndThenHeals() throws IOException {
+    try (TestSet set = filled(3, "")) {
+      TestMember primary = set.primary();
+      List<TestMember> two = secondaries(set);
+      makeOdd(set, two.getFirst());
+      flush(set, primary);
+      primary.ok("admin", "{setParameter: 1, maxHealingsPerDay: 0}");
+      primary.rot(Rot.READS);
+      assertThat(findings(compare(set))).hasSize(1);
+      primary.ok("admin", "{setParameter: 1, maxHealingsPerDay: 3}");
+      Comparing.recopy(
+          set, two.getFirst(), "{resync: 1, force: true, from: '" + two.getLast() + "'}");
+      assertThat(healing(primary)).isEqualTo("sourceDiffers");
+
+      Comparing.begin(set);
+
+      awaitHealed(set, primary);
+    }
+  }
+
+  @Test
   void twoThatFindDamageTogetherHealOneAfterTheOther() {
     try (TestSet set = filled(3, "")) {
       List<TestMember> two = secondaries(set);
