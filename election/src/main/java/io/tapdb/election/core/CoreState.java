@@ -24,6 +24,9 @@ import org.bson.types.ObjectId;
  * of elections depends, are in {@link TermState}.
  */
 final class CoreState {
+  /** How long a member is passed over after a full disk, which may fill again at the next flush. */
+  private static final long HOLD_DOWN_MILLIS = 600_000;
+
   final VotingRule voting;
   final RandomGenerator random;
   final String setName;
@@ -182,9 +185,18 @@ final class CoreState {
     return fitness.diskFull();
   }
 
-  /** Whether its disk has not been full since the given time. */
-  boolean hasHadRoomSince(long moment) {
-    return !isDiskFull() && diskFullAt < moment;
+  /** Whether its files would let it take writes as primary. */
+  boolean canWrite() {
+    return !isDiskFull() && !fitness.stuck();
+  }
+
+  /** Whether its disk is full, or was recently. */
+  boolean isHeldDown() {
+    return isDiskFull() || diskFullAt >= now - HOLD_DOWN_MILLIS;
+  }
+
+  boolean isHeldDown(Peer peer) {
+    return !peer.hasHadRoomSince(now - HOLD_DOWN_MILLIS);
   }
 
   /** Whether that member would run, and be a better primary than this last resort. */

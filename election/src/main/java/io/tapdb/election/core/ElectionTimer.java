@@ -56,9 +56,9 @@ final class ElectionTimer {
 
   /**
    * Schedules the next attempt after an election that nobody won, without a full timeout. Among
-   * rival candidates, the one with the newest entries, then one that is fully fit, and then the one
-   * with the highest priority runs first. The delay doubles each time, as it may be impossible to
-   * win: an arbiter may vote against replacing a primary that only this member cannot reach.
+   * rival candidates, the one with the newest entries, then the fittest, and then the one with the
+   * highest priority runs first. The delay doubles each time, as it may be impossible to win: an
+   * arbiter may vote against replacing a primary that only this member cannot reach.
    */
   void retrySoon(Set<Integer> rivals) {
     if (isExpired()) {
@@ -86,6 +86,9 @@ final class ElectionTimer {
     int order = theirs.compareTo(core.lastWritten());
     if (order == 0) {
       order = Boolean.compare(core.isLastResort(), peer.standing().lastResort());
+    }
+    if (order == 0) {
+      order = Boolean.compare(core.isDiskFull(), peer.standing().diskFull());
     }
     if (order == 0) {
       order = Double.compare(peer.member().priority(), core.self().priority());

@@ -80,16 +80,17 @@ public sealed interface Event {
    *     from a primary that takes writes, is the last to be chosen for a handover, runs later than
    *     the others, and as primary hands over once a fully fit member has caught up
    * @param diskFull whether it is out of disk space, and so ranks below other last resorts
+   * @param stuck whether its data change no more, so that it takes no writes
    */
   record FitnessChanged(
-      OpTime durabilityFloor, boolean canLead, boolean lastResort, boolean diskFull)
+      OpTime durabilityFloor, boolean canLead, boolean lastResort, boolean diskFull, boolean stuck)
       implements Event {
     /** Of a sound member. */
     public static final FitnessChanged FULL = new FitnessChanged(OpTime.NULL, true);
 
     /** Of a member that leads as willingly as any other, if it can lead at all. */
     public FitnessChanged(OpTime durabilityFloor, boolean canLead) {
-      this(durabilityFloor, canLead, false, false);
+      this(durabilityFloor, canLead, false, false, false);
     }
   }
 

@@ -82,9 +82,11 @@ record StepDownAttempt(
   static boolean isFitSuccessorNear(CoreState core) {
     long recently = core.lastWritten().seconds() - core.settings().freshnessSeconds();
     Predicate<Peer> isNear = peer -> peer.isUp() && written(peer).seconds() >= recently;
+    // only a primary that takes no writes has nothing to lose by a disk at its limit
+    Predicate<Peer> isWorthTrying = peer -> !core.canWrite() || !core.isHeldDown(peer);
     return isMajority(core, isNear)
         && canBeSpared(core, isNear)
-        && core.peers.all().stream().anyMatch(isNear.and(core::isFitter));
+        && core.peers.all().stream().anyMatch(isNear.and(core::isFitter).and(isWorthTrying));
   }
 
   /**
@@ -100,7 +102,7 @@ record StepDownAttempt(
             >= core.config().writeMajority();
   }
 
-  /** The members that could become primary next: last resorts last, else by priority and index. */
+  /** The members that could become primary next: the fittest first, then by priority and index. */
   static List<Peer> successors(CoreState core) {
     return core.peers.all().stream()
         .filter(peer -> peer.state() == MemberState.SECONDARY && peer.member().isElectable())
@@ -108,6 +110,7 @@ record StepDownAttempt(
         .sorted(
             Comparator.comparing((Peer peer) -> peer.standing().lastResort())
                 .thenComparing(peer -> peer.standing().diskFull())
+                .thenComparing(peer -> core.isHeldDown(peer))
                 .thenComparingDouble(peer -> -peer.member().priority()))
         .toList();
   }

@@ -19,11 +19,6 @@ final class Takeovers {
    */
   private static final int FRESH_INCREMENTS = 1000;
 
-  /**
-   * How long a priority is ignored after a full disk, which may be full again at the next flush.
-   */
-  private static final long HOLD_DOWN_MILLIS = 600_000;
-
   private final CoreState core;
   private final RoleTransitions roles;
   private ElectionReason reason = ElectionReason.PRIORITY_TAKEOVER;
@@ -55,7 +50,7 @@ final class Takeovers {
     }
     boolean priority =
         !core.isLastResort()
-            && core.hasHadRoomSince(core.now() - HOLD_DOWN_MILLIS)
+            && !core.isHeldDown()
             && primary.member().priority() < core.self().priority();
     boolean catchUp = isCatchingUpWithUs(primary);
     if (!priority && !catchUp) {

@@ -17,8 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that lead only while no fully fit member can. Member 0 has the highest priority. */
 class LastResortTest {
-  private static final Event LAST_RESORT = new Event.FitnessChanged(OpTime.NULL, true, true, false);
-  private static final Event DISK_FULL = new Event.FitnessChanged(OpTime.NULL, true, true, true);
+  private static final Event LAST_RESORT =
+      new Event.FitnessChanged(OpTime.NULL, true, true, false, false);
+  private static final Event DISK_FULL =
+      new Event.FitnessChanged(OpTime.NULL, true, true, true, false);
+  private static final Event STUCK = new Event.FitnessChanged(OpTime.NULL, true, true, false, true);
   private static final int SEEDS = 8;
 
   private VirtualSet set;
@@ -52,6 +55,13 @@ class LastResortTest {
     set.run(2_500);
   }
 
+  private void fillBriefly(int id) {
+    set.node(id).on(DISK_FULL);
+    set.run(5_000);
+    set.node(id).on(Event.FitnessChanged.FULL);
+    set.run(55_000);
+  }
+
   private void write() {
     set.writable().append(set.nextEntry(term()));
   }
@@ -79,14 +89,46 @@ class LastResortTest {
     led(1, 3, 2, 1);
     long term = term();
     for (int flush = 0; flush < 3; flush++) {
-      set.node(0).on(DISK_FULL);
-      set.run(5_000);
-      set.node(0).on(Event.FitnessChanged.FULL);
-      set.run(55_000);
+      fillBriefly(0);
     }
     assertThat(leadersAfter(term)).containsExactly(1);
     set.run(600_000);
     assertThat(leadersAfter(term)).containsExactly(1, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLastResortHandsBackAfterTheHoldDownOrWhenItIsStuck(boolean isStuck) {
+    led(1, 3, 2, 0);
+    lastResort(1);
+    fillBriefly(0);
+    assertThat(leader()).isEqualTo(1);
+    set.node(1).on(isStuck ? STUCK : LAST_RESORT);
+    set.run(isStuck ? 1_000 : 600_000);
+    assertThat(leader()).isZero();
+  }
+
+  @Test
+  void twoDisksAtTheirLimitsHandOverToTheThird() {
+    led(1, 3, 2, 1);
+    long term = term();
+    fillBriefly(0);
+    fillBriefly(1);
+    assertThat(leadersAfter(term)).containsExactly(1, 2);
+  }
+
+  @Test
+  void aFullDiskRunsAfterOtherLastResortsAfterASplitVote() {
+    led(1, 3, 2, 1);
+    set.node(1).on(DISK_FULL);
+    lastResort(2);
+    long term = term();
+    set.node(0).alive = false;
+    for (int id = 1; id <= 2; id++) {
+      set.node(id).on(new Event.StepUpAsked(set.wire.token(reply -> {}), true));
+    }
+    set.run(20_000);
+    assertThat(set.leaders).containsEntry(term + 2, 2);
   }
 
   @Test

@@ -76,7 +76,8 @@ class RandomSetTest {
       case 7 -> stepDown(set, node, random);
       case 8 -> node.on(new Event.EvidenceOfDeath(termOf(node), random.nextInt(set.nodes.size())));
       case 9 -> campaignAll(set);
-      case 10 -> node.on(new Event.FitnessChanged(OpTime.NULL, true, random.nextInt(4) > 0, false));
+      case 10 ->
+          node.on(new Event.FitnessChanged(OpTime.NULL, true, random.nextInt(4) > 0, false, false));
       default -> restart(node);
     }
     VirtualNode writable = set.writable();

@@ -168,7 +168,8 @@ public final class Member implements Membership, DataEvents {
             files.durabilityFloor(),
             lead != Role.Lead.NEVER,
             lead == Role.Lead.AS_LAST_RESORT,
-            files.isDiskFull());
+            files.isDiskFull(),
+            files.isStuck());
     if (!fit.equals(fitness)) {
       fitness = fit;
       core.on(fit, nowMillis()).forEach(effects::run);
