@@ -64,6 +64,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private long imagesDroppedAt;
   private volatile double minRetentionHours;
   private volatile boolean full;
+  private volatile boolean spareRefused;
   private boolean shortOfRoom;
   private long lastReport;
   private boolean failing;
@@ -146,7 +147,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
    */
   boolean lacksDiskSpace() {
     boolean flushesToDisk = !volatileStore && !frozen;
-    return full && (flushesToDisk || oplog.isDiskFull() || !oplog.space().hasSpare());
+    return full && (flushesToDisk || oplog.isDiskFull() || spareRefused);
   }
 
   /** Tells whether the disk keeps writes waiting. */
@@ -346,7 +347,13 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       damagedEntries.renewSpare();
     }
     if (!oplog.space().hasSpare()) {
-      oplog.space().prepareSpare();
+      try {
+        oplog.space().prepareSpare();
+      } catch (DiskFullException noRoom) {
+        spareRefused = true;
+        throw noRoom;
+      }
+      spareRefused = false;
       journal.full(false);
       engine.maintenance().resumeWrites();
     }
