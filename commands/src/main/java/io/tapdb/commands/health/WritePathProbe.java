@@ -22,7 +22,7 @@ public final class WritePathProbe {
   /** The current state; reads no disk. */
   public WritePath sample() {
     String[] block = {""};
-    WritePath.Store[] store = {WritePath.Store.UNKNOWN};
+    WritePath.Store[] store = {WritePath.Store.closed(data.isWaitingForRoom())};
     var unused =
         data.use(
             () -> {

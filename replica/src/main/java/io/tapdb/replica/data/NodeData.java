@@ -306,7 +306,12 @@ public final class NodeData {
 
   /** Whether a full disk stops the writes or the replication of this member, or soon will. */
   public boolean lacksDiskSpace() {
-    return reopening.isWaitingForRoom() || maintenance().lacksDiskSpace();
+    return isWaitingForRoom() || maintenance().lacksDiskSpace();
+  }
+
+  /** Whether the data cannot be used until the disk has room for the oplog. */
+  public boolean isWaitingForRoom() {
+    return reopening.isWaitingForRoom();
   }
 
   /** The size of the heap. */
@@ -468,11 +473,7 @@ public final class NodeData {
    * @param commit whether pending entries of the oplog are written, unlike in a crash
    */
   public void release(boolean commit) throws IOException {
-    if (reopening.isWaitingForRoom()) {
-      now.oplog().closeFiles();
-    } else {
-      now.release(commit);
-    }
+    reopening.release(now, commit);
   }
 
   /**
@@ -483,7 +484,7 @@ public final class NodeData {
   public void close(boolean quiet) throws IOException {
     OpenData last = now;
     if (reopening.isWaitingForRoom()) {
-      release(false);
+      reopening.abandon(last, quiet);
       return;
     }
     DataShutdown shutdown = new DataShutdown(last, ports);

@@ -53,7 +53,7 @@ record OpenData(
     flusher.close();
   }
 
-  /** Closes all but the oplog, without flushing. */
+  /** Closes all but the oplog, without flushing. Can be repeated if the disk is full. */
   void closeForChange() throws IOException {
     halt();
     oplog.commit();

@@ -2,6 +2,8 @@
 package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.Engine;
+import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.data.NodeData.Change;
 import io.tapdb.replica.port.NodeLog;
@@ -9,8 +11,8 @@ import io.tapdb.replica.port.NodePorts;
 import java.io.IOException;
 
 /**
- * Closes the data of a node, changes their files, and opens them again. While a new oplog has no
- * room the data stay closed, because the old one is gone. Any other failure stops the node.
+ * Closes the data of a node, changes their files, and opens them again. While the last entries or a
+ * new oplog have no room, the data stay unavailable. Any other failure stops the node.
  */
 final class Reopening {
   private static final int LOG_NO_ROOM = 7310934;
@@ -21,13 +23,15 @@ final class Reopening {
   private final UseCount uses;
   private volatile boolean waitingForRoom;
 
+  /** The engine that an unfinished reopen has closed, or null. */
+  private volatile Engine closed;
+
   Reopening(NodeData data, NodePorts ports, UseCount uses) {
     this.data = data;
     this.ports = ports;
     this.uses = uses;
   }
 
-  /** Whether the engine is closed until the disk has room for a new oplog. */
   boolean isWaitingForRoom() {
     return waitingForRoom;
   }
@@ -42,17 +46,42 @@ final class Reopening {
     uses.close();
     old.engine().stopWrites();
     new Draining(ports, interrupt, () -> uses.isUnused() && old.engine().isUnused())
-        .then(
-            () -> {
-              try {
-                old.closeForChange();
-                preparation.make(old.oplog());
-              } catch (IOException failed) {
-                ports.onFault().accept(failed);
-                return;
-              }
-              attempt(old, old.oplog().last(), change, done);
-            });
+        .then(() -> close(old, preparation, change, done));
+  }
+
+  /**
+   * Ends the wait for room at a shutdown. Unless the workers are quiet, a retry may use the files.
+   */
+  void abandon(OpenData present, boolean quiet) throws IOException {
+    if (quiet) {
+      present.halt();
+      release(present, false);
+    }
+  }
+
+  /** Like {@link OpenData#release}, at whichever step a reopen has stopped. */
+  void release(OpenData present, boolean commit) throws IOException {
+    if (present.engine().equals(closed)) {
+      present.oplog().closeFiles();
+    } else {
+      present.release(commit && !waitingForRoom);
+    }
+  }
+
+  private void close(OpenData old, Change preparation, Change change, Runnable done) {
+    try {
+      old.closeForChange();
+      closed = old.engine();
+      preparation.make(old.oplog());
+    } catch (IOException failed) {
+      if (closed == null && failed instanceof DiskFullException) {
+        waitForRoom(failed, () -> close(old, preparation, change, done));
+      } else {
+        ports.onFault().accept(failed);
+      }
+      return;
+    }
+    attempt(old, old.oplog().last(), change, done);
   }
 
   private void attempt(OpenData old, OpTime last, Change change, Runnable done) {
@@ -61,19 +90,19 @@ final class Reopening {
       old.oplog().close();
       data.openAgain(last);
     } catch (NoRoomForLogException full) {
-      beginWaiting(full);
-      ports.workers().reserve().schedule(RETRY_MILLIS, () -> attempt(old, last, change, done));
+      waitForRoom(full, () -> attempt(old, last, change, done));
       return;
     } catch (IOException failed) {
       ports.onFault().accept(failed);
       return;
     }
+    closed = null;
     waitingForRoom = false;
     uses.open();
     done.run();
   }
 
-  private void beginWaiting(NoRoomForLogException full) {
+  private void waitForRoom(IOException full, Runnable retry) {
     if (!waitingForRoom) {
       waitingForRoom = true;
       ports
@@ -81,8 +110,9 @@ final class Reopening {
           .warn(
               NodeLog.Component.STORAGE,
               LOG_NO_ROOM,
-              "The disk has no room for a new oplog; waiting for space",
+              "The disk has no room for the oplog; waiting for space",
               new DocWriter().put("error", String.valueOf(full.getMessage())));
     }
+    ports.workers().reserve().schedule(RETRY_MILLIS, retry);
   }
 }

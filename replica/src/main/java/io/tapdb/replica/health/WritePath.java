@@ -25,7 +25,9 @@ public record WritePath(String blockReason, int fsyncLocks, Store store, boolean
    */
   public record Store(boolean shortOfRoom, boolean diskFull, long stalledMillis) {
     /** The state of a store that is closed at the moment. */
-    public static final Store UNKNOWN = new Store(false, false, 0);
+    public static Store closed(boolean diskFull) {
+      return new Store(false, diskFull, 0);
+    }
   }
 
   /** Whether writes are stopped in that way. A state that follows from another does not count. */

@@ -108,8 +108,10 @@ final class Healing {
     boolean isStalled =
         !suspects.isEmpty()
             && context.clock().millis() - suspects.getFirst().atMillis() > STALL_MILLIS;
+    // closed data can neither take writes nor send a successor the entries that it lacks
+    Verdict verdict = data.isWaitingForRoom() ? Verdict.UNDECIDED : damageState.verdict();
     return new FileHealth(
-        damageState.verdict(),
+        verdict,
         damageState.isStuck(),
         isStalled,
         data.lacksDiskSpace(),

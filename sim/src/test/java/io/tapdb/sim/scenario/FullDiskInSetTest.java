@@ -5,6 +5,7 @@ import static io.tapdb.sim.scenario.Comparing.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,45 @@ class FullDiskInSetTest {
       full.ok("admin", "{replSetStepDown: 60}");
       set.advance(3000);
       assertThat(full.committed()).isEqualTo(set.primary().last());
+    }
+  }
+
+  private static void reopenWithUnwrittenEntries(TestMember full) {
+    full.logDisk().copiesOnWrite();
+    full.diskIsFull(true);
+    full.begin("test", insert(1, "{w: 1}"));
+    full.settle();
+    full.node().data().pendingReopen().reopen(() -> {});
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReopenWaitsForRoomToWriteTheLastEntries(boolean shutsDown) throws IOException {
+    try (TestSet set = TestSet.of(1)) {
+      TestMember full = set.member(0);
+      full.restartAlone();
+      full.ok(insert(1, MAJORITY));
+      reopenWithUnwrittenEntries(full);
+      set.advance(3000);
+      assertThat(full.node().data().isWaitingForRoom()).isTrue();
+      full.diskIsFull(false);
+      if (shutsDown) {
+        full.shutDown();
+        full.restartAlone();
+      }
+      set.advance(3000);
+      assertThat(full.documents("test", "c")).hasSize(shutsDown ? 1 : 2);
+    }
+  }
+
+  @Test
+  void aPrimaryThatCannotCloseItsOplogStepsDown() {
+    try (TestSet set = started("")) {
+      TestMember full = set.primary();
+      reopenWithUnwrittenEntries(full);
+      set.advance(20_000);
+      assertThat(set.primary()).isNotSameAs(full);
+      set.primary().ok(insert(1, MAJORITY));
     }
   }
 

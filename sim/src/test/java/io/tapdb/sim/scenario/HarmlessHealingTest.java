@@ -509,8 +509,9 @@ class HarmlessHealingTest {
       set.stopWhen(() -> !damaged.node().data().use(() -> {}), 10_000);
       damaged.diskIsFull(true);
       writeFor(set, set.primary(), 5);
-      assertThat(damaged.messages()).anyMatch(each -> each.contains("no room for a new oplog"));
-      assertThat(health(damaged).toString()).contains("memberDiskFull");
+      assertThat(damaged.messages()).anyMatch(each -> each.contains("waiting for space"));
+      assertThat(health(damaged).toString()).contains("memberDiskFull", "diskFull");
+      assertThat(damaged.run("admin", "{serverStatus: 1}").get("code").int32()).isEqualTo(13436);
       damaged.diskIsFull(false);
       if (shutsDown) {
         damaged.shutDown();
