@@ -69,9 +69,9 @@ final class Runbook {
       case "filesDamaged" -> followHealing(finding, config, stage);
       case "membersDiffer" -> resolveDifference(finding, survey);
       case "tooStale" -> resync(finding.subject(), command(finding), config);
+      case "memberBehind" -> resolveLag(finding, config, stage);
       case "frozen", "maintenance", "linkStopped" -> run(finding.commandHost(), command(finding));
       case "memberDown",
-          "memberBehind",
           "noPrimaryNoMajority",
           "commitPointHeld",
           "diskFull",
@@ -119,6 +119,18 @@ final class Runbook {
       anyOf(config.hosts(member -> !member.hasData())).ifPresent(reconfigurations::remove);
     } else if (text.contains("a priority above 0")) {
       raisePriority(config);
+    }
+  }
+
+  /**
+   * A delayed member waits for the date of each entry, which a wrong clock may have put far ahead.
+   */
+  private void resolveLag(Finding finding, Configuration config, Stage stage) {
+    repairNamed(finding, stage);
+    if (stage == Stage.LAST_RESORT
+        && faults.maxClockErrorMillis() > COPY_MILLIS
+        && config.hosts(Configuration.Member::isDelayed).contains(finding.subject())) {
+      resync(finding.subject(), RESYNC, config);
     }
   }
 
