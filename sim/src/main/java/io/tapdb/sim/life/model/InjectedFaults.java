@@ -4,8 +4,10 @@ package io.tapdb.sim.life.model;
 import io.tapdb.sim.set.FaultKind;
 import io.tapdb.sim.set.SimSet;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -17,6 +19,7 @@ import java.util.function.Predicate;
 public final class InjectedFaults {
   private final List<SimSet> sets;
   private final List<Lasting> lasting = new ArrayList<>();
+  private final Map<FaultKind, Long> lastStruckMillis = new EnumMap<>(FaultKind.class);
   private Runnable trackCopies = () -> {};
 
   /**
@@ -52,6 +55,12 @@ public final class InjectedFaults {
 
   public void add(Lasting fault) {
     lasting.add(fault);
+    lastStruckMillis.put(fault.kind(), fault.sinceMillis());
+  }
+
+  /** Whether a lasting fault of that kind has begun since then, even if it has ended. */
+  public boolean hasStruckSince(FaultKind kind, long millis) {
+    return lastStruckMillis.getOrDefault(kind, Long.MIN_VALUE) >= millis;
   }
 
   /** Sets what adds the faults that hosts have copied from others; it runs before each query. */

@@ -24,6 +24,9 @@ public final class RebuildProbe implements Workload {
   /** Longer than a former primary refuses to stand for election. */
   private static final long PATIENCE_MILLIS = 90_000;
 
+  /** A played day with a full disk, and the ten minutes after it. */
+  private static final long FULL_DISK_MILLIS = 900_000;
+
   private static final Doc SEARCH =
       Article.aggregate(SearchQuery.nearest(0, 0, 1).stage(), "local");
   private static final Doc WRITE =
@@ -70,7 +73,11 @@ public final class RebuildProbe implements Workload {
           new RebuildSurvey.Host(
               hello, search, machines.isReady(host), deployment.faults().of(host)));
     }
-    return new RebuildSurvey(hosts);
+    return new RebuildSurvey(
+        hosts,
+        deployment
+            .faults()
+            .hasStruckSince(FaultKind.FULL_DISK, deployment.millis() - FULL_DISK_MILLIS));
   }
 
   /** Files are lost only while a node is down, so this primary was elected without them. */

@@ -11,8 +11,10 @@ import java.util.Set;
 /**
  * What all hosts show at about one moment, judged by the manual's rules for rebuilds. Members need
  * some seconds to learn of each other, so only a problem that persists is a violation.
+ *
+ * @param isAfterFullDisk whether a disk was full so recently that its member may get no handover
  */
-record RebuildSurvey(List<Host> hosts) {
+record RebuildSurvey(List<Host> hosts, boolean isAfterFullDisk) {
   private static final Set<FaultKind> ISOLATING =
       Set.of(FaultKind.LASTING_PARTITION, FaultKind.STARVATION);
 
@@ -79,6 +81,7 @@ record RebuildSurvey(List<Host> hosts) {
       }
     }
     if (host.isPrimary()
+        && !isAfterFullDisk
         && isOtherwiseSound()
         && hosts.stream()
             .anyMatch(other -> other.canStandIn() && !other.hello().isTrue("passive"))) {
