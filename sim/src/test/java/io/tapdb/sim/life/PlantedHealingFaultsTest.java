@@ -73,7 +73,8 @@ class PlantedHealingFaultsTest {
                 FitnessReports.class,
                 "data.damage().has(Damage.Kind.STORE)",
                 "!data.damage().all().isEmpty()"),
-            Guarantee.HEALING);
+            Guarantee.HEALING,
+            Guarantee.ADVICE);
   }
 
   @Test

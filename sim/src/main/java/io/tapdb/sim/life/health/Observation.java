@@ -84,8 +84,7 @@ record Observation(
   /** A member whose data are missing or unreadable cannot check a login. */
   private boolean lacksUsers(Reply failure) {
     boolean isReady = reads.stream().map(Reply::host).anyMatch(failure.host()::equals);
-    return failure.get("errmsg").toString().contains("the login failed")
-        && (!isReady || hasUnreadableData(failure.host()));
+    return failure.isFailedLogin() && (!isReady || hasUnreadableData(failure.host()));
   }
 
   private void checkReady(Reply read, List<String> found) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.life.model;
 
+import io.tapdb.replica.parameter.Parameter;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.set.SimSet;
 import java.io.IOException;
@@ -58,6 +59,16 @@ public final class Machines {
         throw new UncheckedIOException(host + " does not start", refused);
       }
     }
+  }
+
+  /** Restarts the node with that {@code maxHealingsPerDay}, and returns its usual value. */
+  public long restartWithHealingLimit(String name, long limit) {
+    stop(name);
+    start(name);
+    Parameter<Long> parameter = host(name).node().parameters().maxHealingsPerDay;
+    long usual = parameter.get();
+    parameter.put(limit);
+    return usual;
   }
 
   /** Restarts the node with an empty data directory. */

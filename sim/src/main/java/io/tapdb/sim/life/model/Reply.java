@@ -67,6 +67,10 @@ public record Reply(String host, Doc body) {
     return documents(get("cursor.firstBatch").isArray() ? "cursor.firstBatch" : "cursor.nextBatch");
   }
 
+  public boolean isFailedLogin() {
+    return get("errmsg").toString().contains("the login failed");
+  }
+
   @Override
   public String toString() {
     return host + " " + body.without("$clusterTime", "operationTime");

@@ -28,7 +28,7 @@ final class Runbook {
   private static final String RESYNC = "{resync: 1}";
   private static final String FORCED_RESYNC = "{resync: 1, from: 'HOST:PORT', force: true}";
   private static final String SCRUB = "{scrub: 1}";
-  private static final String MOST_HEALINGS = "1000";
+  private static final long MOST_HEALINGS = 1000;
   private static final long HANDOVER_MILLIS = 10_000;
   private static final long COPY_MILLIS = 120_000;
   private static final int MAX_LOOKS_AT_PASS = 40;
@@ -87,7 +87,7 @@ final class Runbook {
   private void followHealing(Finding finding, Configuration config, Stage stage) {
     String host = finding.subject();
     switch (finding.healing()) {
-      case "off", "tooOften" -> raiseHealingLimit(finding);
+      case "off", "tooOften" -> raiseHealingLimit(finding, stage);
       case "notNeeded" -> resync(host, RESYNC, config);
       case "copying", "flushing", "none" -> {}
       default -> {
@@ -142,11 +142,19 @@ final class Runbook {
     }
   }
 
-  private void raiseHealingLimit(Finding finding) {
+  private void raiseHealingLimit(Finding finding, Stage stage) {
     String host = finding.commandHost();
-    Reply reply = run(host, command(finding).replace("NUMBER", MOST_HEALINGS));
+    Reply reply = run(host, command(finding).replace("NUMBER", String.valueOf(MOST_HEALINGS)));
     if (reply.isOk()) {
       healingLimits.putIfAbsent(host, reply.number("was"));
+    } else if (reply.isFailedLogin() && stage == Stage.LAST_RESORT) {
+      record("restart " + host + " with a higher limit");
+      deployment
+          .operatorLog()
+          .disturb(
+              () ->
+                  healingLimits.putIfAbsent(
+                      host, machines.restartWithHealingLimit(host, MOST_HEALINGS)));
     }
   }
 
