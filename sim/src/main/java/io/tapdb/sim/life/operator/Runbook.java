@@ -232,6 +232,9 @@ final class Runbook {
       deployment.operatorLog().disturb(() -> awaitCopy(host));
     } else if (reply.isOk()) {
       awaitCopy(host);
+    } else if (!isForced
+        && reply.get("errmsg").toString().contains("If you know that a member is right")) {
+      resyncFromRightMember(host, FORCED_RESYNC, config);
     } else if (config.hosts(Configuration.Member::isElectable).equals(List.of(host))) {
       raisePriority(config);
     }
