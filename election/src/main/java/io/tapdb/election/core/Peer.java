@@ -30,6 +30,7 @@ final class Peer {
   private LogPositions log = LogPositions.NONE;
   private Contact contact = new Contact(MemberView.NEVER, MemberView.NEVER, -1, -1, 0, "");
   private boolean failed;
+  private boolean hasMovedWhileDown;
 
   /** When an answer from it, or new positions of it, last showed that it is up. */
   private long seen = MemberView.NEVER;
@@ -83,6 +84,11 @@ final class Peer {
     return contact.upSince() != MemberView.NEVER;
   }
 
+  /** Whether it is up, or has replicated through another member since it stopped answering. */
+  boolean isUpOrChained() {
+    return isUp() || hasMovedWhileDown;
+  }
+
   /** Whether it last said that it would run for election. */
   boolean isCandidate() {
     return state() == MemberState.SECONDARY && member.isElectable() && standing.electable();
@@ -122,6 +128,7 @@ final class Peer {
     long since = isUp() ? contact.upSince() : now;
     contact = new Contact(since, now, contact.asked(), ping, contact.answers() + 1, "");
     failed = false;
+    hasMovedWhileDown = false;
     seen = now;
   }
 
@@ -165,6 +172,7 @@ final class Peer {
     if (!merged.equals(log)) {
       log = merged;
       positionsReported = now;
+      hasMovedWhileDown = !isUp();
       seen = now;
     }
   }

@@ -60,7 +60,7 @@ record StepDownAttempt(
     }
     if (cause == Cause.MAKING_WAY) {
       return core.isLastResort()
-          && canBeSpared(core, peer -> isCaughtUp(core, peer))
+          && canBeSpared(core, last -> !core.lastWritten().isAfter(last))
           && successors.stream()
               .anyMatch(peer -> core.isFitter(peer) && peer.reportedSince(begun).isPresent());
     }
@@ -85,21 +85,25 @@ record StepDownAttempt(
     // only a primary that takes no writes has nothing to lose by a disk at its limit
     Predicate<Peer> isWorthTrying = peer -> !core.canWrite() || !core.isHeldDown(peer);
     return isMajority(core, isNear)
-        && canBeSpared(core, isNear)
+        && canBeSpared(core, last -> last.seconds() >= recently)
         && core.peers.all().stream().anyMatch(isNear.and(core::isFitter).and(isWorthTrying));
   }
 
   /**
    * A primary with a full disk would acknowledge nothing as a secondary, so the members with room
-   * that pass the test must be a write majority. Else writes that it refuses would hang instead.
+   * whose oplog is far enough must be a write majority. Else writes that it refuses would hang
+   * instead.
    */
-  private static boolean canBeSpared(CoreState core, Predicate<Peer> test) {
+  private static boolean canBeSpared(CoreState core, Predicate<OpTime> isFarEnough) {
     long since = core.now() - TIMEOUTS_WITH_ROOM * core.electionTimeout();
     Predicate<Peer> acknowledges =
-        peer -> peer.member().isDataVoter() && peer.hasHadRoomSince(since);
+        peer ->
+            peer.member().isDataVoter()
+                && peer.isUpOrChained()
+                && isFarEnough.test(written(peer))
+                && peer.hasHadRoomSince(since);
     return !core.isDiskFull()
-        || core.peers.all().stream().filter(test.and(acknowledges)).count()
-            >= core.config().writeMajority();
+        || core.peers.all().stream().filter(acknowledges).count() >= core.config().writeMajority();
   }
 
   /** The members that could become primary next: the fittest first, then by priority and index. */

@@ -62,6 +62,22 @@ class FullDiskInSetTest {
   }
 
   @Test
+  void aPrimaryCountsOnAMemberThatItHearsOnlyThroughAnother() {
+    try (TestSet set = started("priority: 0")) {
+      TestMember full = set.primary();
+      set.separate(full, set.member(2));
+      set.advance(30_000);
+      full.ok(insert(1, "{w: 3, wtimeout: 5000}"));
+
+      full.diskIsFull(true);
+      writeSegments(full);
+      set.advance(5000);
+
+      set.primary().ok(insert(100_000, MAJORITY));
+    }
+  }
+
+  @Test
   void aPrimaryThatTheMajorityNeedsStaysAndCanStillAcknowledgeANewTerm() {
     try (TestSet set = started("arbiterOnly: true")) {
       TestMember full = set.primary();
