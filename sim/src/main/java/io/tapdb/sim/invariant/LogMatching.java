@@ -126,6 +126,7 @@ public final class LogMatching implements Invariant {
     copy.log = member.log();
     read(member, copy, problems);
     if (member.view().state() == MemberState.STARTUP2
+        || !member.node().data().isComplete()
         || member.node().data().damageState().durabilityFloor().isAfter(member.log().last())) {
       return; // a restarted initial sync
     }

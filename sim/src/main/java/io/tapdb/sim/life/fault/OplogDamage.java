@@ -12,6 +12,7 @@ import io.tapdb.sim.member.SimMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,11 @@ record OplogDamage(SimMember host, OpTime entry, String segment, int offset, Str
     List<Map.Entry<OpTime, byte[]>> entries = new ArrayList<>();
     try {
       OplogCursor cursor = host.log().after(isFlushed ? OpTime.NULL : host.flushed());
-      OpTime end = isFlushed ? host.flushed() : host.committed();
+      // the commit point may be ahead of a slow member's disk
+      OpTime end =
+          isFlushed
+              ? host.flushed()
+              : Collections.min(List.of(host.committed(), host.log().durable()));
       while (cursor.next() && end.isAfter(cursor.opTime())) {
         entries.add(Map.entry(cursor.opTime(), cursor.entry()));
       }
