@@ -57,7 +57,8 @@ final class CatchUp {
 
   /**
    * Even without a limit, a source that cannot send its entries must not keep the set from writing.
-   * It first gets the time to take over, which would save them.
+   * It first gets the time to take over, which would save them. A last resort waits twice as long
+   * with that, and so loses them.
    */
   private long deadline() {
     long timeout = core.timeouts().catchUpTimeoutMillis();

@@ -13,7 +13,7 @@ public record Verdict(Duty duty, boolean announces, HealingState healing, Option
   /** That of a member with intact files. */
   public static final Verdict FIT = staying(Duty.SERVES, HealingState.NONE);
 
-  /** That of a member whose start has met damage: clients would meet it too. */
+  /** That of a member whose start has met damage, or waits for room on its disk. */
   public static final Verdict UNDECIDED = staying(Duty.STANDS_ASIDE, HealingState.NONE);
 
   /** How far a member takes part. It votes in any case. */
