@@ -221,7 +221,7 @@ public final class Oplog implements Closeable {
 
   /**
    * Appends an entry in memory; it is on disk after a {@link #commit}. The caller has checked
-   * {@link #hasRoomFor}, and the optime is after {@link #last}.
+   * {@link #hasRoomFor}, and the optime is after {@link #last}. The array must not change.
    */
   public synchronized void append(OpTime opTime, byte[] entry) {
     if (!opTime.isAfter(last)) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Bytes appended to the log that have not been written yet, as one run for each segment.
+ * Bytes appended to the log that have not been written yet, as runs of consecutive bytes.
  *
  * <p>Not thread-safe: the log fills an instance under its lock, replaces it by another, and writes
  * it without the lock.
@@ -17,6 +17,11 @@ final class PendingWrites {
   private static final int FIRST_BYTES = 64 * 1024;
   private static final int KEPT_BYTES = 4 * 1024 * 1024;
 
+  /** A longer entry is written from its own array: other writes would wait for the copy. */
+  static final int MAX_COPIED_BYTES = 256 * 1024;
+
+  private static final byte[] PADDING = new byte[Long.BYTES];
+
   /** Consecutive bytes for one segment. */
   private static final class Run {
     final Segment segment;
@@ -24,10 +29,42 @@ final class PendingWrites {
     byte[] bytes;
     int length;
 
+    /** The long entry whose header is the last of the bytes, or null. It ends the run. */
+    byte[] tail;
+
     Run(Segment segment, long position, byte[] bytes) {
       this.segment = segment;
       this.position = position;
       this.bytes = bytes;
+    }
+
+    long end() {
+      int rest = tail == null ? 0 : RecordFormat.bytesFor(tail.length) - RecordFormat.HEADER_BYTES;
+      return position + length + rest;
+    }
+
+    /** Adds so many bytes, for the caller to fill; returns where they begin. */
+    int extend(int more) {
+      if (bytes.length - length < more) {
+        bytes = Arrays.copyOf(bytes, Math.max(length + more, bytes.length * 2));
+      }
+      length += more;
+      return length - more;
+    }
+
+    void write() throws IOException {
+      LogFile file = segment.file();
+      long offset = position - segment.base();
+      if (offset == SegmentHeader.BYTES) {
+        byte[] header = segment.header().encode(file.size());
+        file.write(0, header, 0, header.length);
+      }
+      file.write(offset, bytes, 0, length);
+      if (tail != null) {
+        file.write(offset + length, tail, 0, tail.length);
+        long padded = offset + length + tail.length;
+        file.write(padded, PADDING, 0, (int) (end() - segment.base() - padded));
+      }
     }
   }
 
@@ -77,12 +114,11 @@ final class PendingWrites {
 
   /** Position after the last byte. */
   long end() {
-    Run run = runs.getLast();
-    return run.position + run.length;
+    return runs.getLast().end();
   }
 
   void begin(Segment segment, long position) {
-    byte[] bytes = runs.isEmpty() ? kept : new byte[FIRST_BYTES];
+    byte[] bytes = runs.isEmpty() ? kept : new byte[RecordFormat.HEADER_BYTES];
     runs.add(new Run(segment, position, bytes));
   }
 
@@ -92,31 +128,34 @@ final class PendingWrites {
 
   /** Appends one record and returns its checksum. */
   int append(RecordFormat.Frame frame, byte[] entry) {
+    if (runs.getLast().tail != null) {
+      begin(runs.getLast().segment, end());
+    }
     Run run = runs.getLast();
     int needed = RecordFormat.bytesFor(entry.length);
-    if (run.bytes.length - run.length < needed) {
-      run.bytes = Arrays.copyOf(run.bytes, Math.max(run.length + needed, run.bytes.length * 2));
-    }
-    System.arraycopy(entry, 0, run.bytes, run.length + RecordFormat.HEADER_BYTES, entry.length);
-    int checksum = RecordFormat.seal(run.bytes, run.length, entry.length, frame);
-    run.length += needed;
     size += needed;
     last = frame.opTime();
-    return checksum;
+    if (entry.length > MAX_COPIED_BYTES) {
+      int at = run.extend(RecordFormat.HEADER_BYTES);
+      run.tail = entry;
+      return RecordFormat.putHeader(run.bytes, at, entry, frame);
+    }
+    int at = run.extend(needed);
+    System.arraycopy(entry, 0, run.bytes, at + RecordFormat.HEADER_BYTES, entry.length);
+    return RecordFormat.seal(run.bytes, at, entry.length, frame);
   }
 
   /** Writes everything, headers of new segments first, and fsyncs the files it touched. */
   void write() throws IOException {
     for (Run run : runs) {
-      Segment segment = run.segment;
-      if (run.position == segment.base() + SegmentHeader.BYTES) {
-        byte[] header = segment.header().encode(segment.file().size());
-        segment.file().write(0, header, 0, header.length);
-      }
-      segment.file().write(run.position - segment.base(), run.bytes, 0, run.length);
+      run.write();
     }
+    Segment forced = null;
     for (Run run : runs) {
-      run.segment.file().force();
+      if (run.segment != forced) {
+        forced = run.segment;
+        run.segment.file().force();
+      }
     }
   }
 

@@ -4,6 +4,7 @@ package io.tapdb.oplog;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -40,18 +41,30 @@ final class RecordFormat {
 
   /** Fills in the header before a payload that is already in place, and the padding. */
   static int seal(byte[] bytes, int at, int payload, Frame frame) {
+    Arrays.fill(bytes, at + HEADER_BYTES + payload, at + bytesFor(payload), (byte) 0);
+    putFrame(bytes, at, payload, frame);
+    int crc = crc(bytes, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM + payload);
+    putInt(bytes, at + 4, crc);
+    return crc;
+  }
+
+  /** Writes only the header, for a payload that stays in its own array; returns the checksum. */
+  static int putHeader(byte[] bytes, int at, byte[] payload, Frame frame) {
+    putFrame(bytes, at, payload.length, frame);
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM);
+    crc.update(payload);
+    putInt(bytes, at + 4, (int) crc.getValue());
+    return (int) crc.getValue();
+  }
+
+  private static void putFrame(byte[] bytes, int at, int payload, Frame frame) {
     putInt(bytes, at, payload);
     putInt(bytes, at + 8, frame.link());
     putInt(bytes, at + 12, frame.generation());
     putLong(bytes, at + 16, frame.forced());
     putLong(bytes, at + 24, frame.opTime().timestamp());
     putLong(bytes, at + 32, frame.opTime().term());
-    for (int i = at + HEADER_BYTES + payload; i < at + bytesFor(payload); i++) {
-      bytes[i] = 0;
-    }
-    int crc = crc(bytes, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM + payload);
-    putInt(bytes, at + 4, crc);
-    return crc;
   }
 
   /** The fields of a record other than its payload. */

@@ -4,6 +4,8 @@ package io.tapdb.oplog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class PendingWritesTest {
@@ -94,6 +96,32 @@ class PendingWritesTest {
   }
 
   @Test
+  void longEntriesAmongShortOnesGiveTheSameRecordsAndOneForce() throws IOException {
+    Segment segment = segment(1);
+    byte[] expected = new byte[SIZE];
+    Arrays.fill(expected, (byte) -1);
+    segment.file().write(0, expected, 0, SIZE);
+    int at = 8192;
+    pending.begin(segment, at);
+    int most = PendingWrites.MAX_COPIED_BYTES;
+    int number = 0;
+    for (int length : new int[] {most + 1, 5, most + 8, most + 15, 9, 3}) {
+      byte[] payload = new byte[length];
+      new Random(++number).nextBytes(payload);
+      System.arraycopy(payload, 0, expected, at + RecordFormat.HEADER_BYTES, length);
+      RecordFormat.Frame frame = new RecordFormat.Frame(9, 1, 0, Entries.at(number));
+      assertThat(pending.append(frame, payload))
+          .isEqualTo(RecordFormat.seal(expected, at, length, frame));
+      at += RecordFormat.bytesFor(length);
+      assertThat(pending.end()).isEqualTo(at);
+      assertThat(pending.has(frame.opTime())).isTrue();
+    }
+    pending.write();
+    assertThat(disk.forces()).isOne();
+    assertThat(Arrays.mismatch(disk.content(SegmentHeader.fileName(1)), expected)).isNegative();
+  }
+
+  @Test
   void afterItWasClearedItIsEmptyAndLeavesNothingOfBefore() throws IOException {
     Segment segment = segment(1);
     pending.begin(segment, 4096);
@@ -107,6 +135,6 @@ class PendingWritesTest {
     append(2, new byte[1]);
     pending.write();
     byte[] content = disk.content(SegmentHeader.fileName(1));
-    assertThat(java.util.Arrays.copyOfRange(content, 8192 + 41, SIZE)).containsOnly(0);
+    assertThat(Arrays.copyOfRange(content, 8192 + 41, SIZE)).containsOnly(0);
   }
 }

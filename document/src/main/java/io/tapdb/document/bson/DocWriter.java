@@ -324,6 +324,14 @@ public final class DocWriter {
     return new Doc(bytes.length - size > size / 4 ? Arrays.copyOf(bytes, size) : bytes, 0, size);
   }
 
+  /** Ends the outermost document with this field, which is copied once, into an exact array. */
+  public byte[] endWith(String name, Doc last) {
+    element(BsonTypes.DOCUMENT, name);
+    bytes = Arrays.copyOf(bytes, size + last.length() + 1);
+    raw(last.bytes(), last.offset(), last.length());
+    return build().toByteArray();
+  }
+
   /** Ends the outermost array and returns it as an array value. */
   public Value buildArray() {
     return Value.array(build());

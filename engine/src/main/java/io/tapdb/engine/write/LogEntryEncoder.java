@@ -80,15 +80,14 @@ final class LogEntryEncoder {
   /** The same with the value of {@link #BORN}, or 0 for none. */
   static byte[] insert(
       Namespace namespace, Value uuid, Doc document, StatementMark mark, long insertTime) {
-    return begin(INSERT, namespace, document.length(), mark)
+    Value id = document.get("_id");
+    return begin(INSERT, namespace, id.length(), mark)
         .put(BORN, insertTime == 0 ? Value.MISSING : Value.of(insertTime))
         .put("ui", uuid)
         .open("o2")
-        .put("_id", document.get("_id"))
+        .put("_id", id)
         .close()
-        .put("o", document)
-        .build()
-        .toByteArray();
+        .endWith("o", document);
   }
 
   /**
@@ -97,14 +96,12 @@ final class LogEntryEncoder {
    * @param change the new document, or {@code {$v: 2, diff: {…}}}
    */
   static byte[] update(Namespace namespace, Value uuid, Value id, Doc change, StatementMark mark) {
-    return begin(UPDATE, namespace, change.length(), mark)
+    return begin(UPDATE, namespace, id.length(), mark)
         .put("ui", uuid)
         .open("o2")
         .put("_id", id)
         .close()
-        .put("o", change)
-        .build()
-        .toByteArray();
+        .endWith("o", change);
   }
 
   static byte[] delete(
