@@ -67,7 +67,11 @@ final class Inbox {
   /** Makes room for all of an admitted message; otherwise doubles the buffer. */
   private void grow(int needed, ByteBufAllocator buffers) {
     int room = isAdmitted() ? Math.max(needed, nextLength() + SPARE_BYTES) : doubled(needed);
-    ByteBuf larger = buffers.ioBuffer(room).writeBytes(received);
+    ByteBuf larger =
+        room > MessageReader.LONG_BYTES
+            ? MessageBuffers.allocate(buffers, room)
+            : buffers.ioBuffer(room);
+    larger.writeBytes(received);
     received.release();
     received = larger;
   }

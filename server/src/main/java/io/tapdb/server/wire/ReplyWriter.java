@@ -3,7 +3,6 @@ package io.tapdb.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.CompositeByteBuf;
 import io.tapdb.document.bson.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,31 +57,13 @@ final class ReplyWriter {
     boolean checked = form.has(OpMsg.CHECKSUM_PRESENT);
     int length =
         Header.BYTES + prefix(form) + reply.length() + (checked && !form.isQuery() ? 4 : 0);
-    ByteBuf out = buffer(memory, length);
+    ByteBuf out = MessageBuffers.allocate(memory, length);
     Header.write(out, length, id, request.id(), opCode(form));
     body(out, form, reply, flags(checked, moreToCome));
     if (checked && !form.isQuery()) {
       out.writeIntLE(OpMsg.checksum(out, length - CHECKSUM_BYTES));
     }
     return out;
-  }
-
-  /** Netty pools no large buffer, and to clear a new one costs more than to fill it. */
-  private static ByteBuf buffer(ByteBufAllocator memory, int length) {
-    if (length <= Outbox.PART_BYTES) {
-      return memory.ioBuffer(length);
-    }
-    CompositeByteBuf parts = memory.compositeDirectBuffer(Integer.MAX_VALUE);
-    try {
-      for (int left = length; left > 0; left -= Outbox.PART_BYTES) {
-        int bytes = Math.min(left, Outbox.PART_BYTES);
-        parts.addComponent(memory.ioBuffer(bytes, bytes).writerIndex(bytes));
-      }
-      return parts;
-    } catch (OutOfMemoryError exhausted) {
-      parts.release();
-      throw exhausted;
-    }
   }
 
   private static int opCode(Request.Form form) {

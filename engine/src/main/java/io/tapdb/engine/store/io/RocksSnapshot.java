@@ -6,6 +6,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.PrefetchingScan;
 import io.tapdb.engine.store.StableSnapshot;
+import io.tapdb.engine.store.Tables;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,7 +83,10 @@ final class RocksSnapshot implements StableSnapshot {
 
   @Override
   public boolean mayHave(int table, byte[] key) {
-    return db.keyMayExist(options, RocksKeys.key(table, key), null);
+    // RocksDB would copy a cached value of any size, and a record that is sought nearly always
+    // exists
+    return Tables.kind(table) == Tables.RECORDS
+        || db.keyMayExist(options, RocksKeys.key(table, key), null);
   }
 
   @Override
