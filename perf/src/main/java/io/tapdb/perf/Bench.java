@@ -9,6 +9,7 @@ import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
+import io.tapdb.perf.mongodb.SteadyBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.search.SearchBenchmark;
 import io.tapdb.perf.series.SeriesBenchmark;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Option;
     subcommands = {
       MongoDbBenchmark.class,
       ChartCommand.class,
+      SteadyBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,
       MirrorBenchmark.class,

@@ -136,6 +136,22 @@ class BenchTest {
   }
 
   @Test
+  @Tag("soak")
+  void everyKindOfHeavyWorkRunsBesideTheApplication() throws IOException {
+    assertThat(
+            run(
+                "mongodb",
+                "--trial",
+                "--rows=^neighbours",
+                "--sides=tapdb",
+                "--pairs=1",
+                "--scale=0.005",
+                "--warm-up=0",
+                "--seconds=0.1"))
+        .hasSize(10);
+  }
+
+  @Test
   void startupTellsTimeAndMemory() throws IOException {
     List<Document> findings = run("startup", "--runs=1", "--idle=0");
     assertThat(findings)

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /** A child process that prints a line when it is ready, with its port. */
 public final class ChildProcess implements AutoCloseable {
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
+  private static final Pattern PEAK = Pattern.compile("VmHWM:\\s*(\\d+) kB");
   private static final Pattern READ = Pattern.compile("read_bytes: (\\d+)");
   private static final Pattern PORT = Pattern.compile("port\\D{0,3}(\\d+)");
 
@@ -115,6 +116,11 @@ public final class ChildProcess implements AutoCloseable {
   /** Resident memory, as reported by Linux. */
   public long residentBytes() throws IOException {
     return figure("status", RESIDENT) << 10;
+  }
+
+  /** The most resident memory so far. */
+  public long peakResidentBytes() throws IOException {
+    return figure("status", PEAK) << 10;
   }
 
   /** Bytes read from disk so far, without those served from the page cache. */

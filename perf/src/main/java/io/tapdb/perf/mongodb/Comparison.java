@@ -5,8 +5,10 @@ import io.tapdb.perf.load.PairedRatio;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.product.Answer;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -42,10 +44,31 @@ final class Comparison {
     Outcome outcome = Outcome.of(row, sides);
     outcomes.put(row, outcome);
     report.line(Lines.result(row, outcome));
+    outcome.notes().forEach(note -> report.line("    " + note));
     report.add(Lines.finding(row, outcome));
     outcome.speed().ifPresent(speed -> judge(row, speed, outcome));
     if (outcome.costs().has(Side.OURS)) {
       row.baseline().ifPresent(baseline -> judgeShare(row, baseline));
+    }
+  }
+
+  /** Reports the mean of the rows that both sides have run, and judges it if those are all. */
+  void judgeMeanP99(Group group, double goal) {
+    List<Row> rows = group.rowsWithP99Goal();
+    double[] ratios =
+        rows.stream()
+            .map(outcomes::get)
+            .filter(outcome -> outcome != null && outcome.speed().isPresent())
+            .mapToDouble(outcome -> outcome.p99s().ratio(Side.OURS, Side.THEIRS).median())
+            .toArray();
+    if (ratios.length == 0) {
+      return;
+    }
+    double mean = Math.exp(Arrays.stream(ratios).map(Math::log).sum() / ratios.length);
+    String name = group.name() + ": p99 to MongoDB's, geometric mean";
+    report.line(String.format(Locale.ROOT, "%s of %d rows: %.3f", name, ratios.length, mean));
+    if (ratios.length == rows.size()) {
+      report.targets().atMost(name, goal, mean, "");
     }
   }
 

@@ -31,7 +31,7 @@ final class Documents {
     return Table.of("documents", size, Documents::write, indexes);
   }
 
-  private static void write(DocWriter writer, int id, RandomGenerator random) {
+  static void write(DocWriter writer, int id, RandomGenerator random) {
     withTexts(TEXTS.size()).write(writer, id, random);
   }
 

@@ -5,6 +5,7 @@ import io.tapdb.perf.product.Answer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -24,6 +25,7 @@ final class Group {
   private final Settings settings;
   private final List<Row> rows = new ArrayList<>();
   private OptionalInt memory = OptionalInt.empty();
+  private OptionalDouble meanP99Goal = OptionalDouble.empty();
 
   Group(String name, int members, Settings settings) {
     this.name = name;
@@ -51,6 +53,22 @@ final class Group {
 
   OptionalInt memory() {
     return memory;
+  }
+
+  /**
+   * Wants at most this multiple of MongoDB's p99 in the geometric mean of the rows that judge it.
+   */
+  Group withMeanP99Goal(double multiple) {
+    meanP99Goal = OptionalDouble.of(multiple);
+    return this;
+  }
+
+  OptionalDouble meanP99Goal() {
+    return meanP99Goal;
+  }
+
+  List<Row> rowsWithP99Goal() {
+    return rows.stream().filter(Row::judgesP99).toList();
   }
 
   /** The rows whose name contains a match, and their baselines. */

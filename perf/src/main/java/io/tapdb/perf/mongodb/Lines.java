@@ -36,7 +36,9 @@ final class Lines {
             outcome.median(Side.OURS).map(cost).orElse(""),
             outcome.median(Side.THEIRS).map(cost).orElse(""),
             times(outcome, Sample::cpuSeconds),
-            row.unit() == Row.Unit.PER_SECOND ? times(outcome, Sample::p99Seconds) : "",
+            row.unit() == Row.Unit.PER_SECOND || row.judgesP99()
+                ? times(outcome, Sample::p99Seconds)
+                : "",
             outcome.speed().map(PairedRatio::toString).orElse(""))
         .stripTrailing();
   }
@@ -61,7 +63,9 @@ final class Lines {
               .append("cpuSeconds", sample.cpuSeconds())
               .append("p99Seconds", sample.p99Seconds());
       case SECONDS ->
-          new Document("seconds", sample.cost()).append("cpuSeconds", sample.cpuSeconds());
+          new Document("seconds", sample.cost())
+              .append("cpuSeconds", sample.cpuSeconds())
+              .append("p99Seconds", sample.p99Seconds());
       case MEGABYTES -> new Document("megabytes", sample.cost());
     };
   }

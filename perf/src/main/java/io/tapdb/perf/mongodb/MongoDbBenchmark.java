@@ -61,6 +61,8 @@ public final class MongoDbBenchmark implements Callable<Integer> {
         CacheRows.large(settings),
         SharedRows.group(settings),
         PriceRows.growing(settings),
+        ScanRows.group(settings),
+        NeighbourRows.group(settings),
         SetRows.group(settings),
         FailureRows.group(settings),
         LifeRows.group(settings));
@@ -95,6 +97,7 @@ public final class MongoDbBenchmark implements Callable<Integer> {
       for (Row row : group.rows(rows)) {
         comparison.run(row);
       }
+      group.meanP99Goal().ifPresent(goal -> comparison.judgeMeanP99(group, goal));
     } catch (IOException | RuntimeException failed) {
       failed.printStackTrace(System.err);
       report.targets().condition(group.name() + ": all rows run", false, failed.toString());

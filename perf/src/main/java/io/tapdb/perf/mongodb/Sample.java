@@ -6,5 +6,10 @@ package io.tapdb.perf.mongodb;
  *
  * @param cost seconds for each operation, or megabytes
  * @param cpuSeconds of all servers, for each operation
+ * @param note what is printed below the row, or an empty string
  */
-record Sample(double cost, double cpuSeconds, double p99Seconds) {}
+record Sample(double cost, double cpuSeconds, double p99Seconds, String note) {
+  Sample(double cost, double cpuSeconds, double p99Seconds) {
+    this(cost, cpuSeconds, p99Seconds, "");
+  }
+}

@@ -60,6 +60,10 @@ final class Settings {
    */
   record Pace(double warmUp, boolean isFixed, double seconds, int turns) {}
 
+  double scale() {
+    return scale;
+  }
+
   int scaled(int count) {
     return (int) Math.max(1, Math.round(count * scale));
   }

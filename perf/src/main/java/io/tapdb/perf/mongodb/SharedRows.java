@@ -78,7 +78,7 @@ final class SharedRows {
     judged(group.add(work, Row.Unit.SECONDS, group.settings().steady(), mix));
   }
 
-  private static Operation counting(Table table) {
+  static Operation counting(Table table) {
     return (collection, random) -> collection.updateOne(table.any(random), Updates.inc("seen", 1));
   }
 

@@ -29,6 +29,7 @@ final class Side implements Closeable {
   private final Set<Data> present = new HashSet<>();
   private TemporaryDirectory directory;
   private ServerSet servers;
+  private Neighbour neighbour;
 
   Side(String name, Product product, int members, int memoryMegabytes) {
     this.name = name;
@@ -52,6 +53,14 @@ final class Side implements Closeable {
 
   ServerSet servers() {
     return servers;
+  }
+
+  /** A second client of the servers, which starts at the first call and ends with them. */
+  Neighbour neighbour(Settings settings) throws IOException {
+    if (neighbour == null) {
+      neighbour = new Neighbour(servers.uri(), settings);
+    }
+    return neighbour;
   }
 
   /** The processes that are running. */
@@ -109,6 +118,10 @@ final class Side implements Closeable {
   @Override
   public void close() throws IOException {
     present.clear();
+    if (neighbour != null) {
+      neighbour.close();
+      neighbour = null;
+    }
     if (servers != null) {
       servers.close();
       servers = null;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.perf.mongodb;
 
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -71,9 +73,15 @@ record Table(
 
   @Override
   public void create(Side side) {
-    side.database().createCollection(collection);
-    indexes.forEach(keys -> side.collection(this).createIndex(BsonDocument.parse(keys)));
-    Batches.insert(side.collection(this), documents.get(), BATCH);
+    create(side.database());
+  }
+
+  void create(MongoDatabase database) {
+    database.createCollection(collection);
+    MongoCollection<RawBsonDocument> created =
+        database.getCollection(collection, RawBsonDocument.class);
+    indexes.forEach(keys -> created.createIndex(BsonDocument.parse(keys)));
+    Batches.insert(created, documents.get(), BATCH);
   }
 
   @Override

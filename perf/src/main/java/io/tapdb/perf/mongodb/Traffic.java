@@ -64,7 +64,7 @@ final class Traffic implements AutoCloseable {
     pauseUntil(System.nanoTime() + Math.round(seconds * SECOND_NANOS));
   }
 
-  private static void pauseUntil(long nanos) {
+  static void pauseUntil(long nanos) {
     while (nanos - System.nanoTime() > 0) {
       LockSupport.parkNanos(nanos - System.nanoTime());
     }
