@@ -9,13 +9,14 @@ import java.nio.file.Path;
  * The idle time of the machine since its start, as reported by Linux.
  *
  * @param idle idle time of all processors
+ * @param stolen time that a hypervisor gave to other machines
  * @param all total time of all processors
  */
-public record MachineTime(long idle, long all) {
+public record MachineTime(long idle, long stolen, long all) {
   private static final Path STAT = Path.of("/proc/stat");
   private static final int IDLE = 4;
   private static final int WAITING = 5;
-  private static final int LAST = 8;
+  private static final int STOLEN = 8;
 
   /** The current values. */
   public static MachineTime now() throws IOException {
@@ -28,10 +29,18 @@ public record MachineTime(long idle, long all) {
   static MachineTime parse(String line) {
     String[] words = line.split(" +");
     long all = 0;
-    for (int i = 1; i <= LAST; i++) {
+    for (int i = 1; i <= STOLEN; i++) {
       all += Long.parseLong(words[i]);
     }
-    return new MachineTime(Long.parseLong(words[IDLE]) + Long.parseLong(words[WAITING]), all);
+    return new MachineTime(
+        Long.parseLong(words[IDLE]) + Long.parseLong(words[WAITING]),
+        Long.parseLong(words[STOLEN]),
+        all);
+  }
+
+  /** The stolen fraction since then, from 0 to 1. */
+  public double stolenShareSince(MachineTime before) {
+    return all == before.all ? 0 : (stolen - before.stolen) / (double) (all - before.all);
   }
 
   /** The idle fraction since then, from 0 to 1. */

@@ -62,10 +62,11 @@ public final class MongoDbBenchmark implements Callable<Integer> {
         SharedRows.group(settings),
         PriceRows.growing(settings),
         ScanRows.group(settings),
-        NeighbourRows.group(settings),
         SetRows.group(settings),
         FailureRows.group(settings),
-        LifeRows.group(settings));
+        LifeRows.group(settings),
+        // last, since it turns off the optimising compiler of this process
+        NeighbourRows.group(settings));
   }
 
   @Override

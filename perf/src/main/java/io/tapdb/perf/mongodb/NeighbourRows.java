@@ -3,9 +3,8 @@ package io.tapdb.perf.mongodb;
 
 import com.mongodb.client.MongoCollection;
 import io.tapdb.harness.load.ThreadLoop;
+import io.tapdb.perf.load.MachineTime;
 import java.io.IOException;
-import java.lang.management.GarbageCollectorMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,11 +49,13 @@ final class NeighbourRows {
 
   private Sample alone(Side side, double seconds) throws IOException, InterruptedException {
     warmUp(side);
+    MachineTime before = MachineTime.now();
     Latencies latencies = new Latencies();
     try (OpenLoop application = startApplication(side, latencies, seconds)) {
       application.during(() -> Traffic.pause(seconds));
     }
-    return new Sample(latencies.p99Seconds(), Double.NaN, Double.NaN, latencies.summary());
+    return new Sample(
+        latencies.p99Seconds(), Double.NaN, Double.NaN, latencies.summary() + stolenSince(before));
   }
 
   private Sample beside(HeavyWork work, Side side, double seconds)
@@ -65,6 +66,7 @@ final class NeighbourRows {
       side.provide(archive);
     }
     Latencies latencies = new Latencies();
+    MachineTime before = MachineTime.now();
     double spent = 0;
     double cpuSeconds = 0;
     long pausedMillis = 0;
@@ -72,9 +74,9 @@ final class NeighbourRows {
     try (OpenLoop application = startApplication(side, latencies, seconds)) {
       do {
         neighbour.prepare(work);
-        long pausedBefore = ownPausedMillis();
+        long pausedBefore = OwnJvm.pausedMillis();
         Sample round = Meter.time(side, () -> application.during(neighbour::run));
-        pausedMillis += ownPausedMillis() - pausedBefore;
+        pausedMillis += OwnJvm.pausedMillis() - pausedBefore;
         neighbour.cleanUp();
         spent += round.cost();
         cpuSeconds += round.cpuSeconds();
@@ -83,11 +85,17 @@ final class NeighbourRows {
     }
     side.servers().settle();
     String note = rounds + " rounds, " + latencies.summary() + "; client paused " + pausedMillis;
-    return new Sample(spent / rounds, cpuSeconds / rounds, latencies.p99Seconds(), note);
+    return new Sample(
+        spent / rounds, cpuSeconds / rounds, latencies.p99Seconds(), note + stolenSince(before));
   }
 
-  private void warmUp(Side side) throws InterruptedException {
+  private static String stolenSince(MachineTime before) throws IOException {
+    return "; steal " + Math.round(100 * MachineTime.now().stolenShareSince(before)) + " %";
+  }
+
+  private void warmUp(Side side) throws IOException, InterruptedException {
     if (warm.add(side)) {
+      OwnJvm.stopOptimising();
       List<OpenLoop.Request> requests = requests(side);
       ThreadLoop.Operation all = () -> requests.forEach(request -> request.send().run());
       double seconds = settings.warmUp(side, settings.steady(), true);
@@ -116,11 +124,5 @@ final class NeighbourRows {
   private OpenLoop.Request request(String kind, Side side, Operation operation) {
     MongoCollection<RawBsonDocument> collection = side.collection(orders);
     return new OpenLoop.Request(kind, () -> operation.run(collection, ThreadLocalRandom.current()));
-  }
-
-  private static long ownPausedMillis() {
-    return ManagementFactory.getGarbageCollectorMXBeans().stream()
-        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-        .sum();
   }
 }

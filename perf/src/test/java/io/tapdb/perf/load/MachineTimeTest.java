@@ -11,7 +11,7 @@ class MachineTimeTest {
   void waitingForADiskIsIdleAndWhatGuestsUseIsNotCountedTwice() {
     MachineTime before = MachineTime.parse("cpu  10 0 10 100 5 0 0 0 0 0");
     MachineTime after = MachineTime.parse("cpu  60 2 15 120 25 1 1 1 7 7");
-    assertThat(before).isEqualTo(new MachineTime(105, 125));
+    assertThat(before).isEqualTo(new MachineTime(105, 0, 125));
     assertThat(after.idleShareSince(before)).isEqualTo(0.4);
   }
 
