@@ -63,7 +63,8 @@ public final class DispatcherAssembly {
             node.requestHooks().audit(),
             node.access().isEnforced(),
             node.process()::zone,
-            node.bugs());
+            node.bugs(),
+            node.workers().admission());
     Steps steps = new Steps(steps(node, commands, queue), node.bugs());
     return new CommandDispatcher(
         node.limits(),

@@ -47,7 +47,9 @@ final class StatusSections {
     MetricsStatus metrics =
         new MetricsStatus(
             commands, node.counters(), node.cursors(), waiters, member, node.data(), hooks);
-    QueueStatus queues = new QueueStatus(node.operations(), hooks.flow(), waiters);
+    QueueStatus queues =
+        new QueueStatus(
+            node.operations(), hooks.flow(), waiters, node.workers().admission(), node.clock());
     MemoryStatus memory = new MemoryStatus(node.operations(), node.counters(), node.process());
     SetStatus set = new SetStatus(member, new SetFacts(member, node.shutdownState()), node.data());
     WritePathProbe writePath = HealthAssembly.writePath(node);

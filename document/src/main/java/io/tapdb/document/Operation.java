@@ -24,6 +24,12 @@ public interface Operation {
    */
   void checkForInterrupt();
 
+  /**
+   * Called by its meter after each check: long work lets short requests go first here. It may block
+   * for a turn of the others, and throws like {@link #checkForInterrupt}.
+   */
+  default void giveWay() {}
+
   /** Where it charges what grows with its input or with the data, before allocating it. */
   default Reservation memory() {
     return Reservation.UNCOUNTED;

@@ -65,15 +65,21 @@ public final class WorkMeter {
     if (operation != null) {
       work += bytes;
       if (work >= BETWEEN_CHECKS) {
-        checkedWork += work;
-        work = 0;
-        if (checksLeft == 0) {
-          throw WouldBlock.INSTANCE;
-        }
-        checksLeft -= checksLeft > 0 ? 1 : 0;
-        operation.checkForInterrupt();
+        check();
       }
     }
+  }
+
+  /** Apart from {@link #count}, which the compiler copies into every loop. */
+  private void check() {
+    checkedWork += work;
+    work = 0;
+    if (checksLeft == 0) {
+      throw WouldBlock.INSTANCE;
+    }
+    checksLeft -= checksLeft > 0 ? 1 : 0;
+    operation.checkForInterrupt();
+    operation.giveWay();
   }
 
   /** Until {@link #removeLimit}, work beyond about that many checks throws {@link WouldBlock}. */

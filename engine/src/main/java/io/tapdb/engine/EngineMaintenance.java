@@ -42,6 +42,7 @@ public final class EngineMaintenance {
   /** Entries up to this one can never be rolled back, so they may be flushed. */
   public void advanceStable(OpTime opTime) {
     replicated.store().maintenance().advanceStable(opTime);
+    replicated.lane().stableAdvanced();
   }
 
   /** Leaves a damaged stable store as it is from now on. Writes go on, and stay in the oplog. */

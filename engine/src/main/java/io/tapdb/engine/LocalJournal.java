@@ -47,6 +47,11 @@ final class LocalJournal implements Journal {
   }
 
   @Override
+  public boolean writesThrough() {
+    return true;
+  }
+
+  @Override
   public void append(OpTime opTime, byte[] entry) {
     Doc fields = new Doc(entry);
     String target = fields.get("ns").string();

@@ -4,6 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.engine.admission.Preemption;
 
 /**
  * One write that the node makes by itself, with the validators and indexes that users have defined.
@@ -32,6 +33,11 @@ final class OwnOperation implements Operation {
   @Override
   public Reservation memory() {
     return memory;
+  }
+
+  @Override
+  public void giveWay() {
+    Preemption.checkpoint(this);
   }
 
   @Override

@@ -33,6 +33,12 @@ public interface LogDisk {
 
   void delete(String name) throws IOException;
 
+  /** Deletes and closes a large file while the log is being written, which it must not hold up. */
+  default void retire(String name, LogFile file) throws IOException {
+    delete(name);
+    file.close();
+  }
+
   /** The content of a small file, or null if there is none of that name. */
   byte[] read(String name) throws IOException;
 

@@ -170,7 +170,7 @@ final class Segments {
   int deleteDropped() throws IOException {
     int gone = 0;
     for (Segment oldest = dropped.peek(); oldest != null; oldest = dropped.peek()) {
-      delete(oldest);
+      disk.retire(SegmentHeader.fileName(oldest.header().number()), oldest.file());
       dropped.remove(oldest);
       gone++;
     }

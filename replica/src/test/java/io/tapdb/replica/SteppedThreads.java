@@ -54,7 +54,7 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
     if (tasks.size() >= queueLimit) {
       return false;
     }
-    executeLong(task);
+    executeLong(task, 0);
     return true;
   }
 
@@ -64,7 +64,7 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
   }
 
   @Override
-  public void executeLong(Runnable task) {
+  public void executeLong(Runnable task, long serviceNanos) {
     (longOnesHeld ? held : tasks).addLast(task);
   }
 

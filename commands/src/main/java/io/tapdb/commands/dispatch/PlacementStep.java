@@ -17,10 +17,13 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
     return switch (placement(invocation)) {
       case INLINE -> true;
       case INLINE_IF_IN_MEMORY -> {
-        tryShort(invocation, rest, true);
+        tryShort(invocation, rest, new ShortOperation(invocation.operation()), true);
         yield false;
       }
-      case INLINE_IF_IDLE -> !tryInline(invocation, rest) && toWorker(invocation, rest);
+      case INLINE_IF_IDLE ->
+          !tryInline(invocation, rest)
+              && !tryAmongShort(invocation, rest)
+              && toWorker(invocation, rest);
       case WORKER -> toWorker(invocation, rest);
     };
   }
@@ -54,6 +57,23 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
     return !aborted;
   }
 
+  /** A query does not wait for a long request to end before it has turned out to be one itself. */
+  private boolean tryAmongShort(Invocation invocation, Steps.Rest rest) {
+    boolean tries =
+        queue.workers().areExhausted()
+            && !invocation.isOnWorker()
+            && invocation.transactionUse() == null;
+    if (tries) {
+      queueShort(invocation, rest, ShortOperation.scanning(invocation.operation()));
+    }
+    return tries;
+  }
+
+  private void queueShort(Invocation invocation, Steps.Rest rest, ShortOperation limited) {
+    queue.runShort(
+        invocation, () -> invocation.guarded(() -> tryShort(invocation, rest, limited, false)));
+  }
+
   private static Placement placement(Invocation invocation) {
     TransactionUse use = invocation.transactionUse();
     boolean isLong =
@@ -62,8 +82,8 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
     return isLong ? Placement.WORKER : invocation.spec().placement().apply(invocation.command());
   }
 
-  private void tryShort(Invocation invocation, Steps.Rest rest, boolean memoryOnly) {
-    ShortOperation limited = new ShortOperation(invocation.operation());
+  private void tryShort(
+      Invocation invocation, Steps.Rest rest, ShortOperation limited, boolean memoryOnly) {
     invocation.attempt(limited, memoryOnly);
     try {
       rest.resume(invocation);
@@ -71,8 +91,7 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
       invocation.attempt(null, false);
       invocation.operation().forgetExamined();
       if (memoryOnly && !limited.hasRunOut()) {
-        queue.runShort(
-            invocation, () -> invocation.guarded(() -> tryShort(invocation, rest, false)));
+        queueShort(invocation, rest, new ShortOperation(invocation.operation()));
       } else {
         queue.run(invocation, () -> rest.resume(invocation));
       }

@@ -8,6 +8,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.admission.AdmissionPolicy;
+import io.tapdb.engine.admission.AdmissionState;
 import io.tapdb.replica.auth.audit.Audit;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OperationRegistry;
@@ -29,6 +31,7 @@ public final class RequestEnd implements Invocation.Consumer {
   private final SlowOperations slow;
   private final QueryStats queryStats;
   private final Admission admission;
+  private final AdmissionState demand;
   private final ReplyTimes times;
   private final Audit audit;
   private final boolean enforcesAccess;
@@ -46,13 +49,15 @@ public final class RequestEnd implements Invocation.Consumer {
       Audit audit,
       boolean enforcesAccess,
       Supplier<ZoneId> zone,
-      InternalErrors bugs) {
+      InternalErrors bugs,
+      AdmissionState demand) {
     this.commands = commands;
     this.operations = operations;
     this.counters = counters;
     this.slow = slow;
     this.queryStats = queryStats;
     this.admission = admission;
+    this.demand = demand;
     this.times = times;
     this.audit = audit;
     this.enforcesAccess = enforcesAccess;
@@ -99,6 +104,10 @@ public final class RequestEnd implements Invocation.Consumer {
     CommandTable.Entry entry = commands.find(ended.command());
     boolean writes = entry != null && entry.command().spec().writes();
     operations.end(ended.operation());
+    if (writes
+        || (entry != null && entry.command().spec().has(CommandSpec.Trait.READS_DOCUMENTS))) {
+      noteDemand(ended.operation(), writes);
+    }
     Doc profiled = null;
     try {
       profiled = record(ended, writes, reply, failure);
@@ -125,6 +134,12 @@ public final class RequestEnd implements Invocation.Consumer {
       deliver(ended.sink(), sent, ended.mayLoseReply());
     } else {
       deliverAfter(profiled, ended, sent, failure);
+    }
+  }
+
+  private void noteDemand(RunningOperation operation, boolean writes) {
+    if (AdmissionPolicy.wasShort(operation.requestBytes(), operation.meter().total())) {
+      demand.served(writes, operation.startNanos() + operation.runningNanos());
     }
   }
 

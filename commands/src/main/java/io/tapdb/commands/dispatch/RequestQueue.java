@@ -3,6 +3,7 @@ package io.tapdb.commands.dispatch;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Wait;
+import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.Workers;
 import java.util.concurrent.Executor;
@@ -21,7 +22,11 @@ public record RequestQueue(Workers workers) {
   void run(Invocation invocation, Runnable task) {
     RunningOperation operation = invocation.operation();
     Workers threads = threadsFor(invocation);
-    operation.goOnWith(later -> threads.executeLong(hurriedIfStopped(operation, later, threads)));
+    operation.goOnWith(
+        later ->
+            threads.executeLong(
+                hurriedIfStopped(operation, later, threads),
+                AdmissionPolicy.serviceOfWork(operation.meter().total())));
     operation.waitsFor(Wait.THREAD);
     Once waiting = hurriedIfStopped(operation, task, threads);
     // once it has been hurried, it answers for itself

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /**
  * Sorted runs and scratch space in temporary files of a directory, deleted when they are closed.
@@ -35,9 +36,11 @@ public final class FileSpill implements Spill {
     Path file = null;
     try {
       file = Files.createTempFile(directory, "sort-", ".run");
+      // not truncated: ext4 would write all of it when it is closed, ahead of the oplog's next sync
       try (DataOutputStream out =
           new DataOutputStream(
-              new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES))) {
+              new BufferedOutputStream(
+                  Files.newOutputStream(file, StandardOpenOption.WRITE), BUFFER_BYTES))) {
         for (KeyedDoc row = rows.next(); row != null; row = rows.next()) {
           write(out, row);
         }

@@ -61,7 +61,7 @@ public record ExpireByAge(UUID collection, long from, long nowMillis)
         long recordId = Tables.recordId(records.key());
         long insertSecond = ages.secondOf(recordId);
         boolean due = isDue(insertSecond, maxAge, nowMillis);
-        if (!due || removed == CHUNK || plan.isFull()) {
+        if (!due || removed == CHUNK || plan.endsPart()) {
           return new Outcome(removed, recordId, insertSecond, due);
         }
         plan.delete(found, recordId, new Doc(records.value()));

@@ -251,7 +251,7 @@ public final class Insert {
     /** Half of what the log takes is left for deletes from a capped collection, and for frames. */
     private boolean hasRoom(PlanBuilder plan, Doc document) {
       return plan.bytes() == 0
-          || (!plan.isFull()
+          || (!plan.endsPart()
               && plan.bytes() + document.length() <= environment.maxBytesAtOnce() / 2);
     }
 

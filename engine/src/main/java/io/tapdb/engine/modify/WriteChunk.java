@@ -76,7 +76,7 @@ final class WriteChunk implements WriteTask<WriteChunk.Outcome> {
     if (collection != null) {
       context.operation().checkForInterrupt();
       for (int i = 0; i < max; i++) {
-        if (plan.isFull()) {
+        if (plan.endsPart()) {
           taken = i;
           break;
         }

@@ -74,7 +74,7 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
     Planned<OutputRun.Written> run() {
       TapdbException failure = null;
       int taken = 0;
-      while (taken < max && !full && !plan.isFull()) {
+      while (taken < max && !full && !plan.endsPart()) {
         MergeRow row = rows.get(taken);
         try {
           if (!keys.add(row.key(merger.matching(collection))) || !merge(row)) {

@@ -107,7 +107,7 @@ public sealed class OutRun extends OutputRun<Doc> permits CappedCopyRun {
       PlanBuilder plan = new PlanBuilder(view);
       CollectionEntry collection = collection(view);
       int taken = 0;
-      while (taken < documents.size() && !plan.isFull()) {
+      while (taken < documents.size() && !plan.endsPart()) {
         insert(
             plan,
             collection,

@@ -257,7 +257,7 @@ public final class Validation {
 
   /** Looks up the record of a key. */
   private void checkEntry(IndexEntry index, byte[] key, long recordId) {
-    operation.checkForInterrupt();
+    operation.meter().checkNow();
     byte[] record = view.snapshot().get(collection.recordTable(), Tables.recordKey(recordId));
     boolean isDue =
         record != null
@@ -301,7 +301,7 @@ public final class Validation {
           visitor.key(key, key.length - Long.BYTES, Tables.recordId(key));
         }
         if (++seen % 1024 == 0) {
-          operation.checkForInterrupt();
+          operation.meter().checkNow();
         }
       }
     }

@@ -28,7 +28,7 @@ final class LargeRecords {
     try {
       return indexing.run();
     } finally {
-      turn.unlock();
+      Locks.release(turn);
     }
   }
 }

@@ -129,7 +129,7 @@ final class LocalIndex {
         rebuild(reason);
       }
     } finally {
-      lock.unlock();
+      Locks.release(lock);
     }
   }
 
@@ -240,7 +240,7 @@ final class LocalIndex {
       try {
         guarded(() -> {});
       } finally {
-        lock.unlock();
+        Locks.release(lock);
       }
     }
     return isQueryable();
@@ -302,7 +302,7 @@ final class LocalIndex {
             memory.part().resize(0);
           });
     } finally {
-      lock.unlock();
+      Locks.release(lock);
     }
   }
 

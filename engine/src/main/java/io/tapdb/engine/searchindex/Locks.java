@@ -4,6 +4,7 @@ package io.tapdb.engine.searchindex;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.Preemption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -13,7 +14,7 @@ final class Locks {
 
   private Locks() {}
 
-  /** Waits for the lock until the operation is interrupted. */
+  /** Waits for the lock until the operation is interrupted. Its holder is not preempted. */
   static void take(ReentrantLock lock, Operation operation) {
     try {
       while (!lock.tryLock(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -22,5 +23,12 @@ final class Locks {
     } catch (InterruptedException ending) {
       throw new TapdbException(ErrorCode.INTERRUPTED_AT_SHUTDOWN, "the node is shutting down");
     }
+    Preemption.disable();
+  }
+
+  /** Ends {@link #take}. */
+  static void release(ReentrantLock lock) {
+    lock.unlock();
+    Preemption.enable();
   }
 }

@@ -109,7 +109,7 @@ final class Overlay {
       from = retained();
       return extend(from, snapshot, empty, bounded, memory);
     } finally {
-      extending.unlock();
+      Locks.release(extending);
     }
   }
 

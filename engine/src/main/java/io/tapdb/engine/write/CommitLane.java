@@ -4,6 +4,8 @@ package io.tapdb.engine.write;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.AdmissionPolicy;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.DamagedDataException;
@@ -27,7 +29,7 @@ import java.util.function.Consumer;
  *
  * <p><b>Nothing long.</b> Writes of many documents come in parts ({@link PlanBuilder#isFull}), and
  * costly ones are never planned here ({@link WriteReservations}). Large ones wait aside when memory
- * is short ({@link WaitingWrites}).
+ * is short ({@link WaitingWrites}), and take turns with short ones ({@link LongWrites}).
  *
  * <p>{@link WriteProcessor} commits this node's own writes, {@link EntryApplier} applies entries
  * from another node.
@@ -58,6 +60,7 @@ public final class CommitLane implements Writer {
   private final Transactions transactions;
   private final WriteReservations reservations;
   private final WaitingWrites waiting;
+  private final LongWrites longWrites;
   private final WriteAccounts accounts;
 
   /**
@@ -94,6 +97,7 @@ public final class CommitLane implements Writer {
     this.queue = new LaneQueue(admission);
     this.reservations = new WriteReservations(this::enqueue, planners);
     this.waiting = new WaitingWrites(this::enqueue, store, admission, accounts);
+    this.longWrites = new LongWrites(this, store, journal, environment.clock(), planners);
     this.transactions = new Transactions(this, store, catalogs, journal, environment);
     this.writeProcessor =
         new WriteProcessor(this, store, catalogs, planCommitter, admission, planners);
@@ -156,7 +160,12 @@ public final class CommitLane implements Writer {
       throw WriteProcessor.overflow(deep);
     }
     task.operation().planned();
-    enqueue(job);
+    // others may be waiting for the documents of a transaction
+    if (transaction == null && AdmissionPolicy.isLongWrite(Preemption.demand(), job.bytes())) {
+      longWrites.submit(job);
+    } else {
+      enqueue(job);
+    }
   }
 
   private ReadView view(WriteGate gate) {
@@ -292,6 +301,12 @@ public final class CommitLane implements Writer {
       drain();
     }
     waiting.resume();
+    longWrites.resume();
+  }
+
+  /** Must be called when the store's stable optime has advanced. */
+  public void stableAdvanced() {
+    longWrites.resume();
   }
 
   /** Whether writes wait because there is no room. */
@@ -341,6 +356,7 @@ public final class CommitLane implements Writer {
   public void failKilledWrites() {
     queue.failKilledWrites();
     waiting.failKilledWrites();
+    longWrites.sweep();
     reservations.failKilledWrites();
     transactions.waits().checkWaiting();
   }
@@ -364,6 +380,7 @@ public final class CommitLane implements Writer {
 
   /** Does the first item, and those after it as far as they fit into the stint. */
   private void drain(long stintBytes) {
+    Preemption.disable();
     try {
       long left = stintBytes;
       LaneItem item = queue.next();
@@ -376,6 +393,7 @@ public final class CommitLane implements Writer {
           return;
         }
         left -= Math.max(queue.first().bytes(), STINT_BYTES / STINT_ITEMS);
+        left -= longWrites.hasTurn(queue.first()) ? STINT_BYTES : 0;
         // the workers of a closed lane may have stopped
         if (left < 0 && !admission.isClosed()) {
           planners.execute(() -> drain(Long.MAX_VALUE));
@@ -385,11 +403,14 @@ public final class CommitLane implements Writer {
       }
     } catch (Throwable fault) {
       onFault.accept(fault);
+    } finally {
+      Preemption.enable();
     }
   }
 
   /** Does an item, or a part of a batch; false if the lane now belongs to other threads. */
   private boolean run(LaneItem item) {
+    OpTime before = store.published();
     try {
       switch (item) {
         case WriteJob<?> job -> writeProcessor.run(job);
@@ -401,6 +422,9 @@ public final class CommitLane implements Writer {
       }
     } catch (RuntimeException failure) {
       abandon(item, failure);
+    }
+    if (longWrites.hasTurn(item)) {
+      longWrites.endTurn(store.published().isAfter(before));
     }
     return true;
   }

@@ -62,6 +62,7 @@ final class Conflicts {
       return true;
     }
     CollectionEntry checked = null;
+    boolean untouched = false;
     for (WritePlan.Step step : plan.steps()) {
       boolean safe = quiet || (reservation != null && reservation.covers(step));
       if (step instanceof WritePlan.DocumentStep document) {
@@ -71,8 +72,9 @@ final class Conflicts {
             return true;
           }
           checked = collection;
+          untouched = plan.commit() != null && isUntouched(collection, plan.timestamp());
         }
-        if ((!safe && changed(document.write(), plan.timestamp()))
+        if ((!safe && !untouched && changed(document.write(), plan.timestamp()))
             || hasFilledKey(document.write())) {
           return true;
         }
@@ -87,6 +89,11 @@ final class Conflicts {
       }
     }
     return false;
+  }
+
+  /** Saves the lane a lookup for each document of a transaction, which cannot come in parts. */
+  private boolean isUntouched(CollectionEntry collection, long since) {
+    return Long.compareUnsigned(store.totals(collection.recordTable()).changed(), since) <= 0;
   }
 
   private boolean changed(SessionHead session, WritePlan plan) {

@@ -30,6 +30,11 @@ public interface Journal {
     return Long.MAX_VALUE;
   }
 
+  /** Whether each write is synced before the lane takes the next, so that none are ever pending. */
+  default boolean writesThrough() {
+    return false;
+  }
+
   /** Appends one entry. */
   void append(OpTime opTime, byte[] entry);
 

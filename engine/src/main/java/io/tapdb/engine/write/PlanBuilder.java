@@ -7,6 +7,9 @@ import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.validation.Validator;
+import io.tapdb.engine.admission.AdmissionPolicy;
+import io.tapdb.engine.admission.Demand;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -45,6 +48,7 @@ public final class PlanBuilder {
   private final WritePlan plan;
   private final UniqueCheck unique;
   private final MemoryRules memory;
+  private final Demand demand = Preemption.demand();
   private final WriteMemory charged;
   private Catalog catalog;
 
@@ -91,6 +95,12 @@ public final class PlanBuilder {
     return plan.bytes() >= CHUNK_BYTES
         || plan.handledBytes() >= CHUNK_HANDLED_BYTES
         || plan.keyBytes() >= CHUNK_KEY_BYTES;
+  }
+
+  /** Like {@link #isFull}, for a bulk write, whose parts are smaller while short writes arrive. */
+  public boolean endsPart() {
+    return isFull()
+        || AdmissionPolicy.endsPart(demand, plan.bytes(), plan.handledBytes(), plan.keyBytes());
   }
 
   /** Whether even changes that had better be committed with the others must be left for later. */

@@ -96,7 +96,8 @@ final class WaitingWrites {
 
   /** Sets a job aside if it is large and the room that is left is for small ones; lane only. */
   boolean awaitsFlush(WriteJob<?> job) {
-    if (!job.planned.writes().isLarge() || job.flushes >= MAX_FLUSHES || admission.takesLarge()) {
+    boolean isLarge = job.isLong || job.planned.writes().isLarge();
+    if (!isLarge || job.flushes >= MAX_FLUSHES || admission.takesLarge()) {
       return false;
     }
     job.task.operation().waitsFor(Wait.MEMORY);

@@ -38,7 +38,7 @@ final class WriteIntents {
    * @param asking the transaction of the plan, or null
    */
   Transaction holder(WritePlan plan, Transaction asking) {
-    if (holders.isEmpty()) {
+    if (holders.isEmpty() || (byTransaction.size() == 1 && byTransaction.containsKey(asking))) {
       return null;
     }
     for (WritePlan.Step step : plan.steps()) {

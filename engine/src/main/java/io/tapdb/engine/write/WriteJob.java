@@ -26,6 +26,9 @@ final class WriteJob<R> implements LaneItem {
   /** Whether planning has read or computed too much to be repeated on the lane. */
   boolean isCostly;
 
+  /** Whether it gives way to short writes; see {@link LongWrites}. */
+  boolean isLong;
+
   int attempts;
 
   /** How often it was set aside until a flush. */

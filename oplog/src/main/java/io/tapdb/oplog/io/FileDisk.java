@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,6 +35,13 @@ import java.util.stream.Stream;
  */
 public final class FileDisk implements LogDisk {
   private static final int CHUNK = 1 << 20;
+
+  /** A sync of the log waits for all that the disk was given before, so it gets no more at once. */
+  private static final int BURST_BYTES = 2 * CHUNK;
+
+  /** Freeing blocks is quicker than writing them. */
+  private static final int FREED_BYTES = 2 * BURST_BYTES;
+
   private static final String NEW_SUFFIX = ".new";
   private static final String HALF_MADE = ".log" + NEW_SUFFIX;
   private static final String ROOM = "ROOM";
@@ -103,6 +111,9 @@ public final class FileDisk implements LogDisk {
       FileOfDisk file = new FileOfDisk(directory.resolve(name), channel, size, syncs);
       for (long at = sparse ? size - 1 : 0; at < size; at += zeros.length) {
         file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
+        if ((at + zeros.length) % BURST_BYTES == 0) {
+          file.force();
+        }
       }
       force(channel);
       Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -150,6 +161,39 @@ public final class FileDisk implements LogDisk {
   public void delete(String name) throws IOException {
     Files.deleteIfExists(directory.resolve(name));
     force();
+  }
+
+  /** A file system that discards freed blocks would keep the disk busy with all of them at once. */
+  @Override
+  public void retire(String name, LogFile file) throws IOException {
+    try (FileChannel last = openIfOnlyLink(directory.resolve(name))) {
+      // readers find the file closed, never cut
+      LogDisk.super.retire(name, file);
+      if (last != null) {
+        freeInBursts(last);
+      }
+    }
+  }
+
+  /** Null if the file may have another name, under which it has to stay whole. */
+  private static FileChannel openIfOnlyLink(Path file) {
+    try {
+      return Files.getAttribute(file, "unix:nlink").equals(1)
+          ? FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)
+          : null;
+    } catch (IOException | UnsupportedOperationException unknown) {
+      return null;
+    }
+  }
+
+  private void freeInBursts(FileChannel deleted) {
+    try {
+      for (long size = deleted.size() - FREED_BYTES; size > 0; size -= FREED_BYTES) {
+        force(deleted.truncate(size));
+      }
+    } catch (IOException refused) {
+      // closing the file frees the rest
+    }
   }
 
   @Override

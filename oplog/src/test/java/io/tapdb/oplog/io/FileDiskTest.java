@@ -29,6 +29,18 @@ class FileDiskTest extends LogDiskContract {
   }
 
   @Test
+  void aRetiredFileStaysWholeUnderAnotherName(@TempDir Path place) throws IOException {
+    FileDisk files = new FileDisk(place, true, false);
+    int size = 9 << 20;
+    LogFile linked = files.create("1.log", size);
+    Path copy = Files.createLink(place.resolve("copy"), place.resolve("1.log"));
+    files.retire("1.log", linked);
+    files.retire("2.log", files.create("2.log", size));
+    assertThat(files.list()).containsExactly("copy");
+    assertThat(copy).hasSize(size);
+  }
+
+  @Test
   void aSegmentThatWasBeingMadeWhenPowerFailedIsGoneAtTheNextStart() throws IOException {
     Path log = Files.createDirectories(directory.resolve("log"));
     Files.write(log.resolve("0000000000000001.log.new"), new byte[100]);

@@ -12,6 +12,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.identity.Action;
@@ -450,6 +451,11 @@ public final class RunningOperation implements Operation {
 
   public String message() {
     return message;
+  }
+
+  @Override
+  public void giveWay() {
+    Preemption.checkpoint(this);
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
+import io.tapdb.engine.admission.AdmissionState;
 import java.util.concurrent.Executor;
 
 /**
@@ -26,9 +27,19 @@ public interface Workers extends Executor {
     return tryExecute(task);
   }
 
-  /** Runs a later part of a request that may be long; it queues with the new ones. */
-  default void executeLong(Runnable task) {
+  /** Runs a later part of a request that may be long, and has attained so much service. */
+  default void executeLong(Runnable task, long serviceNanos) {
     execute(task);
+  }
+
+  /** The demand that long work on these threads gives way to. By default nothing follows it. */
+  default AdmissionState admission() {
+    return new AdmissionState(0);
+  }
+
+  /** Whether requests that may be long hold all the threads that they can have. */
+  default boolean areExhausted() {
+    return false;
   }
 
   /** How many tasks of {@link #execute} can compute at once. */
@@ -36,7 +47,7 @@ public interface Workers extends Executor {
     return 1;
   }
 
-  /** Whether it is known that no request that may be long runs or waits. */
+  /** Whether it is known that no request runs or waits on a worker, but for those that give way. */
   default boolean areIdle() {
     return false;
   }

@@ -120,6 +120,11 @@ public final class WatchedDisk implements LogDisk {
   }
 
   @Override
+  public void retire(String name, LogFile file) throws IOException {
+    disk.retire(name, file);
+  }
+
+  @Override
   public List<String> list() throws IOException {
     return disk.list();
   }

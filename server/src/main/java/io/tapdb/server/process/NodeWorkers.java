@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import io.tapdb.engine.admission.AdmissionState;
 import io.tapdb.replica.port.Workers;
 import io.tapdb.server.process.PoolGrowth.Sizes;
+import io.tapdb.server.process.WorkerPool.Sharing;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -47,12 +49,31 @@ final class NodeWorkers implements Workers {
     // only short requests begin with more threads than processors: they come to read the disk
     int few = Math.min(threads, Runtime.getRuntime().availableProcessors());
     this.processors = few;
+    AdmissionState state = new AdmissionState(System.nanoTime());
+    Sharing ofRequests = reserve == null ? Sharing.NONE : Sharing.TAKES_TURNS;
+    Sharing ofBrief = reserve == null ? Sharing.NONE : Sharing.YIELDS;
     this.requests =
-        new WorkerPool(prefix + "worker-", new Sizes(few, threads, maxThreads), queue, onFault);
+        new WorkerPool(
+            prefix + "worker-",
+            new Sizes(few, threads, maxThreads),
+            ofRequests,
+            state,
+            queue,
+            onFault);
     this.brief =
-        new WorkerPool(prefix + "brief-", new Sizes(threads, threads, maxThreads), queue, onFault);
-    this.packers = new WorkerPool(prefix + "packer-", new Sizes(few, few, few), queue, onFault);
-    this.stopped = new WorkerPool(prefix + "brief-end-", new Sizes(1, 1, threads), queue, onFault);
+        new WorkerPool(
+            prefix + "brief-",
+            new Sizes(threads, threads, maxThreads),
+            ofBrief,
+            state,
+            queue,
+            onFault);
+    this.packers =
+        new WorkerPool(
+            prefix + "packer-", new Sizes(few, few, few), Sharing.NONE, state, queue, onFault);
+    this.stopped =
+        new WorkerPool(
+            prefix + "brief-end-", new Sizes(1, 1, threads), Sharing.NONE, state, queue, onFault);
     this.reserve = reserve;
   }
 
@@ -99,8 +120,18 @@ final class NodeWorkers implements Workers {
   }
 
   @Override
-  public void executeLong(Runnable task) {
-    requests.execute(task);
+  public void executeLong(Runnable task, long serviceNanos) {
+    requests.executeLong(task, serviceNanos);
+  }
+
+  @Override
+  public AdmissionState admission() {
+    return requests.admission();
+  }
+
+  @Override
+  public boolean areExhausted() {
+    return requests.areExhausted();
   }
 
   @Override

@@ -20,7 +20,7 @@ final class PoolGrowth {
   private static final int LOOKS_OF_LONG_TASK = 10;
 
   /** The system counts the time of processors in steps of 10 ms. */
-  private static final int LOOKS_FOR_IDLENESS = 10;
+  static final int LOOKS_FOR_IDLENESS = 10;
 
   /**
    * The numbers of threads of a pool.

@@ -1,40 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
-import com.sun.management.OperatingSystemMXBean;
+import io.tapdb.engine.admission.AdmissionPolicy;
+import io.tapdb.engine.admission.AdmissionState;
+import io.tapdb.engine.admission.Demand;
+import io.tapdb.engine.admission.RunQueue;
 import io.tapdb.replica.port.Workers;
-import java.lang.management.ManagementFactory;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Threads with one queue, and their timer. While tasks wait, {@link PoolGrowth} adds threads. */
+/**
+ * Threads that run tasks as a {@link RunQueue} decides, and their timer. While tasks wait, the
+ * timer looks at the pool, and {@link PoolGrowth} adds slots.
+ */
 public final class WorkerPool implements Workers {
+  /** How the tasks of a pool give way to short requests. */
+  enum Sharing {
+    NONE,
+    /** They offer their processors, but never wait for a slot: others may be waiting for them. */
+    YIELDS,
+    TAKES_TURNS
+  }
+
   private static final int STOP_SECONDS = 5;
 
-  /** Below this share of their time, processors count as idle. */
-  private static final double BUSY = 0.75;
+  /** A task without a checkpoint in so many looks may be blocked, and loses its slot. */
+  private static final int LOOKS_OF_LEASE = 2;
 
-  private final ThreadPoolExecutor workers;
+  private final ThreadPoolExecutor threads;
   private final ScheduledThreadPoolExecutor timer;
   private final PoolGrowth.Sizes sizes;
-  private final AtomicLong submitted = new AtomicLong();
-  private final AtomicLong ended = new AtomicLong();
-  private final AtomicBoolean watched = new AtomicBoolean();
-  private final AtomicLong looks = new AtomicLong();
-
-  /** The threads that run a task, each with the number of looks when that began. */
-  private final Map<Thread, Long> running = new ConcurrentHashMap<>();
-
+  private final Sharing sharing;
+  private final AdmissionState admission;
   private final int queueLimit;
   private final Consumer<Throwable> onFault;
+  private final AtomicLong looks = new AtomicLong();
+
+  // guarded by this
+  private final RunQueue<WorkerTask> queue;
+  private long ended;
+  private boolean watched;
+  private boolean closed;
+
+  // what the queue said last, for readers without the lock
+  private volatile boolean idle = true;
+  private volatile boolean exhausted;
 
   /**
    * A pool that does not grow.
@@ -44,24 +62,32 @@ public final class WorkerPool implements Workers {
    * @param onFault called with exceptions that escape a task
    */
   public WorkerPool(int threads, int queue, Consumer<Throwable> onFault) {
-    this("worker-", new PoolGrowth.Sizes(threads, threads, threads), queue, onFault);
+    this(
+        "worker-",
+        new PoolGrowth.Sizes(threads, threads, threads),
+        Sharing.NONE,
+        new AdmissionState(System.nanoTime()),
+        queue,
+        onFault);
   }
 
-  WorkerPool(String name, PoolGrowth.Sizes sizes, int queue, Consumer<Throwable> onFault) {
+  WorkerPool(
+      String name,
+      PoolGrowth.Sizes sizes,
+      Sharing sharing,
+      AdmissionState admission,
+      int queueLimit,
+      Consumer<Throwable> onFault) {
     this.sizes = sizes;
+    this.sharing = sharing;
+    this.admission = admission;
     this.onFault = onFault;
-    this.queueLimit = queue;
-    this.workers =
+    this.queueLimit = queueLimit;
+    this.queue = new RunQueue<>(sizes.first(), sizes.max());
+    // the run queue limits the threads
+    this.threads =
         new ThreadPoolExecutor(
-            sizes.first(),
-            sizes.first(),
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            named(name),
-            // the queue is unbounded, so tasks are rejected only after the shutdown
-            new ThreadPoolExecutor.DiscardPolicy());
-    workers.allowCoreThreadTimeOut(true);
+            0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), named(name));
     this.timer = new ScheduledThreadPoolExecutor(1, named(name + "timer-"));
     timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     timer.setRemoveOnCancelPolicy(true);
@@ -74,77 +100,175 @@ public final class WorkerPool implements Workers {
 
   @Override
   public void execute(Runnable task) {
-    submitted.incrementAndGet();
-    workers.execute(() -> guarded(task));
-    watchIfFull();
+    executeLong(task, 0);
   }
 
-  private void watchIfFull() {
-    if (sizes.max() > sizes.first()
-        && !watched.get()
-        && submitted.get() - ended.get() > sizes.first()
-        && watched.compareAndSet(false, true)) {
-      lookSoon(new PoolGrowth(sizes, WorkerPool::wereProcessorsIdle, ended.get()));
-    }
-  }
-
-  /** Where the system does not tell, the load is negative, and the pool grows. */
-  private static boolean wereProcessorsIdle() {
-    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad() < BUSY;
-  }
-
-  private void lookSoon(PoolGrowth growth) {
-    var unused = timer.schedule(() -> look(growth), PoolGrowth.LOOK_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  /** Runs on the timer's thread, which alone changes the size. */
-  private void look(PoolGrowth growth) {
-    long endedNow = ended.get();
-    long pending = submitted.get() - endedNow;
-    if (pending < sizes.first()) {
-      resize(sizes.first());
-      watched.set(false);
-      watchIfFull();
-      return;
-    }
-    long longBefore = looks.incrementAndGet() - growth.looksOfLongTask();
-    int longTasks = (int) running.values().stream().filter(begun -> begun <= longBefore).count();
-    int size = growth.next(endedNow, pending, longTasks);
-    resize(size);
-    lookSoon(growth);
-  }
-
-  /** The core size may never exceed the maximum. */
-  private void resize(int size) {
-    workers.setCorePoolSize(Math.min(size, workers.getCorePoolSize()));
-    workers.setMaximumPoolSize(size);
-    workers.setCorePoolSize(size);
+  @Override
+  public void executeLong(Runnable task, long serviceNanos) {
+    var unused = submit(new WorkerTask(this, task, serviceNanos), Integer.MAX_VALUE);
   }
 
   @Override
   public boolean tryExecute(Runnable task) {
-    if (waiting() >= queueLimit) {
-      return false;
+    return submit(new WorkerTask(this, task, 0), queueLimit);
+  }
+
+  private boolean submit(WorkerTask task, int limit) {
+    long now = System.nanoTime();
+    List<WorkerTask> due;
+    synchronized (this) {
+      if (queue.waiting() >= limit) {
+        return false;
+      }
+      if (!closed) {
+        task.enter(queue, demandForSlots(now), now);
+      }
+      due = grantSlots();
     }
-    execute(task);
+    due.forEach(this::begin);
     return true;
   }
 
-  @Override
-  public boolean areIdle() {
-    return ended.get() == submitted.get();
+  private Demand demandForSlots(long nowNanos) {
+    return sharing == Sharing.TAKES_TURNS ? admission.demand(nowNanos) : Demand.NONE;
   }
 
-  private void guarded(Runnable task) {
-    running.put(Thread.currentThread(), looks.get());
+  /** Takes the slot of a running task, which queues for another. */
+  void requeue(WorkerTask task, Demand demand, long nowNanos) {
+    change(() -> task.enter(queue, demand, nowNanos));
+  }
+
+  void cancelWait(WorkerTask task) {
+    change(() -> queue.cancelWait(task));
+  }
+
+  private void change(Runnable underLock) {
+    List<WorkerTask> due;
+    synchronized (this) {
+      underLock.run();
+      due = grantSlots();
+    }
+    due.forEach(this::begin);
+  }
+
+  /** Follows each change of the queue, under the lock. Returns the tasks that need a thread. */
+  private List<WorkerTask> grantSlots() {
+    List<WorkerTask> due = new ArrayList<>(1);
+    for (WorkerTask task = queue.next(); task != null; task = queue.next()) {
+      if (!task.grant()) {
+        due.add(task);
+      }
+    }
+    idle = queue.fresh() == 0;
+    exhausted = !queue.hasThread();
+    if (!watched && queue.waiting() > 0 && sizes.max() > sizes.first()) {
+      watched = true;
+      new Watch().lookSoon();
+    }
+    if (closed && queue.begun().isEmpty()) {
+      threads.shutdown();
+    }
+    return due;
+  }
+
+  private void begin(WorkerTask first) {
+    // the thread must not keep its first task, and that task's request, while it runs later ones
+    AtomicReference<WorkerTask> next = new AtomicReference<>(first);
+    threads.execute(
+        () -> {
+          while (next.getPlain() != null) {
+            next.setPlain(run(next.getPlain()));
+          }
+        });
+  }
+
+  /** Returns the next task for this thread, or null. */
+  private WorkerTask run(WorkerTask task) {
     try {
       task.run();
     } catch (Throwable fault) {
       onFault.accept(fault);
-    } finally {
-      running.remove(Thread.currentThread());
-      ended.incrementAndGet();
     }
+    var unused = Thread.interrupted();
+    List<WorkerTask> due;
+    synchronized (this) {
+      ended++;
+      queue.ended(task);
+      due = grantSlots();
+    }
+    WorkerTask next = due.isEmpty() ? null : due.removeFirst();
+    due.forEach(this::begin);
+    return next;
+  }
+
+  /** Sizes the pool during one stretch in which tasks wait. It runs on the timer's thread. */
+  private final class Watch {
+    private PoolGrowth growth = newGrowth();
+    private int longSlots = sizes.first();
+    private int count;
+    private boolean wereIdle;
+
+    private PoolGrowth newGrowth() {
+      return new PoolGrowth(sizes, () -> wereIdle, ended);
+    }
+
+    void lookSoon() {
+      var unused = timer.schedule(this::look, PoolGrowth.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void look() {
+      if (count++ % PoolGrowth.LOOKS_FOR_IDLENESS == 0) {
+        // the first answer is about the time before this stretch
+        wereIdle = ProcessorLoad.wereIdle() && count > 1;
+        longSlots = AdmissionPolicy.slots(longSlots, sizes.first(), sizes.max(), wereIdle);
+      }
+      change(this::resize);
+    }
+
+    private void resize() {
+      long look = looks.incrementAndGet();
+      if (queue.waiting() == 0 && queue.begun().size() < sizes.first()) {
+        queue.resize(sizes.first(), sizes.first());
+        watched = false;
+        return;
+      }
+      if (queue.waitingLong() > 0 || demandForSlots(System.nanoTime()) != Demand.NONE) {
+        queue.begun().stream()
+            .filter(task -> look - task.activeAtLook() >= LOOKS_OF_LEASE)
+            .forEach(queue::releaseSlot);
+      }
+      if (queue.fresh() < sizes.first()) {
+        growth = newGrowth();
+      }
+      long longBefore = look - growth.looksOfLongTask();
+      long held =
+          queue.runningFresh().stream().filter(task -> task.grantedAtLook() <= longBefore).count();
+      queue.resize(growth.next(ended, queue.fresh(), (int) held), longSlots);
+      lookSoon();
+    }
+  }
+
+  long looks() {
+    return looks.get();
+  }
+
+  Sharing sharing() {
+    return sharing;
+  }
+
+  @Override
+  public AdmissionState admission() {
+    return admission;
+  }
+
+  @Override
+  public boolean areIdle() {
+    return idle;
+  }
+
+  @Override
+  public boolean areExhausted() {
+    return exhausted;
   }
 
   @Override
@@ -153,22 +277,17 @@ public final class WorkerPool implements Workers {
     var unused = timer.schedule(() -> execute(task), afterMillis, TimeUnit.MILLISECONDS);
   }
 
-  /** Number of tasks that wait for a thread. */
-  int waiting() {
-    return workers.getQueue().size();
-  }
-
-  /** Stops accepting tasks. */
+  /** Stops accepting tasks; those that it has are still run. */
   void shutDown() {
     timer.shutdownNow();
-    workers.shutdown();
+    change(() -> closed = true);
   }
 
   @Override
   public boolean stop() {
     shutDown();
     try {
-      return workers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+      return threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

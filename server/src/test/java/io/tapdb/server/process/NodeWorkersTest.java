@@ -3,6 +3,10 @@ package io.tapdb.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.Preemption;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,6 +32,41 @@ class NodeWorkersTest {
     assertThat(ran).succeedsWithin(Duration.ofSeconds(30));
   }
 
+  /** Computes beside short requests until the test ends. */
+  private void compute(Operation operation) {
+    while (!end.isDone()) {
+      workers.admission().served(false, System.nanoTime());
+      Preemption.checkpoint(operation);
+    }
+  }
+
+  @Test
+  void aTaskThatWaitsForItsTurnCanBeKilled() {
+    for (int i = 0; i < 7; i++) {
+      workers.tryExecute(() -> compute(Operation.UNSTOPPABLE));
+    }
+    Operation killed =
+        () -> {
+          throw new TapdbException(ErrorCode.INTERRUPTED, "killed");
+        };
+    assertThat(CompletableFuture.runAsync(() -> compute(killed), workers::tryExecute))
+        .failsWithin(Duration.ofSeconds(30))
+        .withThrowableThat()
+        .withCauseInstanceOf(TapdbException.class);
+    assertThat(workers.admission().preemptions.sum()).isPositive();
+    runs(workers::tryExecute);
+  }
+
+  @Test
+  void blockedTasksDoNotKeepTheSlotsForLongWork() {
+    long service = Duration.ofSeconds(1).toNanos();
+    workers.admission().served(false, System.nanoTime());
+    for (int i = 0; i < 5; i++) {
+      workers.executeLong(end::join, service);
+    }
+    runs(task -> workers.executeLong(task, service));
+  }
+
   @Test
   void aRequestGetsAThreadBesideLongOnes() {
     for (int i = 0; i < 5; i++) {
@@ -47,7 +86,7 @@ class NodeWorkersTest {
   void aLongQueueDelaysNeitherShortRequestsNorTimers() {
     for (int i = 0; i < 200; i++) {
       workers.tryExecute(end::join);
-      workers.executeLong(end::join);
+      workers.executeLong(end::join, 0);
       workers.executeStopped(end::join);
     }
     runs(workers::tryExecuteShort);

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.admission;
+
+import io.tapdb.document.WouldBlock;
+
+/**
+ * Decides when long work gives way to short requests (ADR 49). Work is long by the service that it
+ * has attained, not by what its request looks like. It gives way only while there is {@link
+ * Demand}, and every wait that these rules impose is bounded.
+ */
+public final class AdmissionPolicy {
+  private static final long MILLI = 1_000_000;
+
+  /** For how long a short request counts as demand. */
+  private static final long DEMAND_NANOS = 2000 * MILLI;
+
+  private static final long LONG_NANOS = 2 * MILLI;
+
+  /** About what a unit of a {@link io.tapdb.document.WorkMeter} takes. */
+  private static final long NANOS_PER_UNIT = 4;
+
+  /** Well below the time slice that the operating system would let a thread finish. */
+  private static final long YIELD_NANOS = MILLI / 2;
+
+  /** Long enough that switching threads costs about a hundredth. */
+  private static final long TURN_NANOS = 5 * MILLI;
+
+  /** Work that arrives later than this behind a waiting task never passes it. */
+  private static final long MAX_DEFERRAL_NANOS = 100 * MILLI;
+
+  private static final long LONG_WRITE_BYTES = 64 << 10;
+
+  /** Of log entries, or of some 2,500 index keys: the lane and the disk take a few milliseconds. */
+  private static final long PART_BYTES = 512 << 10;
+
+  /** The queueing delay that long writes may add to the way to a majority's disks. */
+  private static final long SYNC_TARGET_MILLIS = 10;
+
+  /** A longer delay has another cause than long writes, and is left to flow control. */
+  private static final long SYNC_LIMIT_MILLIS = 1000;
+
+  /** What long writes leave of the oplog's room while its next segment is being prepared. */
+  public static final long LOG_HEADROOM_BYTES = 2 << 20;
+
+  private AdmissionPolicy() {}
+
+  /** The demand, given the time since the last short request of each kind. */
+  public static Demand demand(long nanosSinceRead, long nanosSinceWrite) {
+    if (nanosSinceWrite < DEMAND_NANOS) {
+      return Demand.WRITES;
+    }
+    return nanosSinceRead < DEMAND_NANOS ? Demand.READS : Demand.NONE;
+  }
+
+  /** Whether a request that has ended after so much metered work counts as demand. */
+  public static boolean wasShort(int requestBytes, long work) {
+    return requestBytes <= WouldBlock.SHORT_BYTES && serviceOfWork(work) < LONG_NANOS;
+  }
+
+  /** The nanoseconds of service that metered work stands for. */
+  public static long serviceOfWork(long work) {
+    return work * NANOS_PER_UNIT;
+  }
+
+  /**
+   * The service between two checkpoints. They are at most a millisecond of work apart, so the rest
+   * was a wait: for the collector, the disk or a processor.
+   */
+  public static long serviceOfInterval(long nanos) {
+    return Math.min(nanos, MILLI);
+  }
+
+  /** Whether work needs one of the slots for long work, and leaves its place to a new request. */
+  public static boolean takesTurns(Demand demand, long serviceNanos) {
+    return demand != Demand.NONE && serviceNanos >= LONG_NANOS;
+  }
+
+  /** Whether a thread that has computed for so long offers its processor to other threads. */
+  public static boolean yieldsProcessor(Demand demand, long nanos) {
+    return demand != Demand.NONE && nanos >= YIELD_NANOS;
+  }
+
+  /** Whether long work that has held a slot for so long queues for the next one. */
+  public static boolean isTurnOver(long nanos) {
+    return nanos >= TURN_NANOS;
+  }
+
+  /** The earliest deadline gets the next slot: least attained service first, with aging. */
+  public static long deadline(long nowNanos, long serviceNanos) {
+    return nowNanos + Math.min(serviceNanos, MAX_DEFERRAL_NANOS);
+  }
+
+  /**
+   * The next number of slots for long work: one for each processor, and more while their holders
+   * leave processors idle, as when they read from disk.
+   */
+  public static int slots(int slots, int processors, int max, boolean wereIdle) {
+    return Math.clamp(wereIdle ? 2L * slots : slots * 3L / 4, processors, max);
+  }
+
+  /** Whether a plan with so many bytes of documents and keys gives way to smaller ones. */
+  public static boolean isLongWrite(Demand demand, long bytes) {
+    return demand == Demand.WRITES && bytes >= LONG_WRITE_BYTES;
+  }
+
+  /** Whether a write of many documents commits what it has planned, and goes on in another part. */
+  public static boolean endsPart(Demand demand, long logBytes, long documentBytes, long keyBytes) {
+    return demand == Demand.WRITES
+        && (logBytes >= PART_BYTES || keyBytes >= PART_BYTES || documentBytes >= 4 * PART_BYTES);
+  }
+
+  /**
+   * Whether a long write waits until earlier ones are on a majority's disks. The oplog is synced
+   * and replicated in order, so a short write waits for all that is ahead of it.
+   *
+   * @param ageMillis of the oldest long write that is not there yet
+   * @param baseMillis the least time that one has taken lately, which is distance and not queueing
+   */
+  public static boolean awaitsSync(long ageMillis, long baseMillis) {
+    return ageMillis > baseMillis + SYNC_TARGET_MILLIS && !isLagging(ageMillis);
+  }
+
+  /** Whether a write of that age is no longer waited for. */
+  static boolean isLagging(long ageMillis) {
+    return ageMillis >= SYNC_LIMIT_MILLIS;
+  }
+}

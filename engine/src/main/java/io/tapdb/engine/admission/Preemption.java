@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.admission;
+
+import io.tapdb.document.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How running work reaches the scheduler of its thread. Only the workers of clients have one. On
+ * all other threads, such as those of replication, elections and flushes, nothing gives way.
+ */
+public final class Preemption {
+  /** Schedules the task of one thread, which alone calls it. */
+  public interface Scheduler {
+    Demand demand();
+
+    /** May block until the task's next turn; throws if the operation is interrupted meanwhile. */
+    void checkpoint(Operation operation);
+
+    /** Counts a long write, and whether it had to wait. */
+    void countLongWrite(boolean deferred);
+  }
+
+  private static final ThreadLocal<@Nullable Preemption> CURRENT = new ThreadLocal<>();
+
+  private final Scheduler scheduler;
+  private int disabled;
+
+  private Preemption(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Runs a task on this thread under that scheduler. */
+  public static void run(Scheduler scheduler, Runnable task) {
+    CURRENT.set(new Preemption(scheduler));
+    try {
+      task.run();
+    } finally {
+      CURRENT.set(null);
+    }
+  }
+
+  /** The demand that the work of this thread gives way to. */
+  public static Demand demand() {
+    Preemption current = CURRENT.get();
+    return current == null ? Demand.NONE : current.scheduler.demand();
+  }
+
+  /** See {@link Scheduler#checkpoint}. */
+  public static void checkpoint(Operation operation) {
+    Preemption current = CURRENT.get();
+    if (current != null && current.disabled == 0) {
+      current.scheduler.checkpoint(operation);
+    }
+  }
+
+  /** See {@link Scheduler#countLongWrite}. */
+  public static void countLongWrite(boolean deferred) {
+    Preemption current = CURRENT.get();
+    if (current != null) {
+      current.scheduler.countLongWrite(deferred);
+    }
+  }
+
+  /**
+   * Keeps this thread running until {@link #enable}, while it holds what others wait for. Nests.
+   */
+  public static void disable() {
+    nest(1);
+  }
+
+  public static void enable() {
+    nest(-1);
+  }
+
+  private static void nest(int levels) {
+    Preemption current = CURRENT.get();
+    if (current != null) {
+      current.disabled += levels;
+    }
+  }
+}
