@@ -34,6 +34,7 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
   private boolean committing = true;
   private boolean maintaining = true;
   private int queueLimit = Integer.MAX_VALUE;
+  private boolean exhausted;
   private long numbers;
 
   public SteppedThreads(ManualClock clock) {
@@ -73,6 +74,16 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
     longOnesHeld = hold;
     tasks.addAll(held);
     held.clear();
+  }
+
+  /** Says from now on that long requests hold all their threads. */
+  public void exhaust() {
+    exhausted = true;
+  }
+
+  @Override
+  public boolean areExhausted() {
+    return exhausted;
   }
 
   @Override

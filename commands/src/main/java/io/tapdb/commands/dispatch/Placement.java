@@ -12,6 +12,8 @@ public enum Placement {
    * admits it and it does not block; otherwise on a worker.
    */
   INLINE_IF_IDLE,
+  /** On a worker, for a read that has no effect before its reply, and so can begin again. */
+  RESTARTABLE,
   /** On a worker: it may read from disk or take long. */
   WORKER
 }

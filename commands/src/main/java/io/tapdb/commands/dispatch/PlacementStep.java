@@ -24,6 +24,7 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
           !tryInline(invocation, rest)
               && !tryAmongShort(invocation, rest)
               && toWorker(invocation, rest);
+      case RESTARTABLE -> !tryAmongShort(invocation, rest) && toWorker(invocation, rest);
       case WORKER -> toWorker(invocation, rest);
     };
   }
@@ -61,6 +62,7 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
   private boolean tryAmongShort(Invocation invocation, Steps.Rest rest) {
     boolean tries =
         queue.workers().areExhausted()
+            && !invocation.operation().usesReserve()
             && !invocation.isOnWorker()
             && invocation.transactionUse() == null;
     if (tries) {

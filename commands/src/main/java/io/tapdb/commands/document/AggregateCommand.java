@@ -7,6 +7,7 @@ import io.tapdb.commands.dispatch.CommandSpec;
 import io.tapdb.commands.dispatch.CursorReplies;
 import io.tapdb.commands.dispatch.Invocation;
 import io.tapdb.commands.dispatch.PipelinePrivileges;
+import io.tapdb.commands.dispatch.Placement;
 import io.tapdb.commands.dispatch.QueryOptions;
 import io.tapdb.commands.dispatch.Targets;
 import io.tapdb.commands.dispatch.VirtualCollections;
@@ -50,6 +51,7 @@ public final class AggregateCommand extends Command {
               Action.QUERY_STATS_READ_TRANSFORMED.onCluster(),
               Action.LIST_COLLECTIONS.onDatabase())
           .readsDocuments()
+          .placement(AggregateCommand::placement)
           .readsSnapshots()
           .transactional()
           // it has no effect without a stage that writes
@@ -57,6 +59,21 @@ public final class AggregateCommand extends Command {
           .build();
 
   private static final Set<String> NOT_IN_TRANSACTIONS = Set.of("$changeStream", "$merge", "$out");
+
+  /** Stages that only compute with their input. */
+  private static final Set<String> RESTARTABLE =
+      Set.of(
+          "$match",
+          "$sort",
+          "$skip",
+          "$limit",
+          "$project",
+          "$set",
+          "$addFields",
+          "$unset",
+          "$unwind",
+          "$group",
+          "$count");
 
   static final Set<String> FIELDS =
       Set.of(
@@ -93,6 +110,21 @@ public final class AggregateCommand extends Command {
     this.options = options;
     this.replies = replies;
     this.explanations = explanations;
+  }
+
+  private static Placement placement(Doc request) {
+    Value pipeline = request.get("pipeline");
+    if (!pipeline.isArray() || request.has("explain")) {
+      return Placement.WORKER;
+    }
+    FieldCursor stage = pipeline.doc().fields();
+    while (stage.next()) {
+      String name = stage.value().isDocument() ? stage.value().doc().firstName() : null;
+      if (name == null || !RESTARTABLE.contains(name)) {
+        return Placement.WORKER;
+      }
+    }
+    return Placement.RESTARTABLE;
   }
 
   @Override

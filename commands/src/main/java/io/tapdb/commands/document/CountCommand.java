@@ -5,6 +5,7 @@ import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.dispatch.CommandSpec;
 import io.tapdb.commands.dispatch.Invocation;
+import io.tapdb.commands.dispatch.Placement;
 import io.tapdb.commands.dispatch.QueryOptions;
 import io.tapdb.commands.dispatch.Targets;
 import io.tapdb.document.ErrorCode;
@@ -22,6 +23,7 @@ public final class CountCommand extends Command {
       CommandSpec.of("count", "counts the documents that match a query")
           .needs(Action.FIND.onCollection())
           .readsDocuments()
+          .placement(request -> Placement.RESTARTABLE)
           .mirrored()
           .build();
 

@@ -5,6 +5,7 @@ import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.dispatch.CommandSpec;
 import io.tapdb.commands.dispatch.Invocation;
+import io.tapdb.commands.dispatch.Placement;
 import io.tapdb.commands.dispatch.QueryOptions;
 import io.tapdb.commands.dispatch.Targets;
 import io.tapdb.commands.dispatch.VirtualCollections;
@@ -25,6 +26,7 @@ public final class DistinctCommand extends Command {
       CommandSpec.of("distinct", "returns the distinct values of a field")
           .needs(Action.FIND.onCollection())
           .readsDocuments()
+          .placement(request -> Placement.RESTARTABLE)
           .readsSnapshots()
           .transactional()
           .mirrored()

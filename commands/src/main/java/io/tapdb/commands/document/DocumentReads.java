@@ -4,6 +4,7 @@ package io.tapdb.commands.document;
 import io.tapdb.commands.dispatch.Invocation;
 import io.tapdb.commands.dispatch.VirtualCollections;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Operation;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
@@ -35,7 +36,10 @@ public record DocumentReads(
     if (!VirtualCollections.has(request.namespace())) {
       return data.engine()
           .reads()
-          .find(steered(request, invocation), invocation.isMemoryOnly(), invocation.work());
+          .find(
+              steered(request, invocation),
+              invocation.isMemoryOnly(),
+              workOn(request.namespace(), invocation));
     }
     // there is no index, so it scans files
     ShortOperation.requireTime(invocation.work());
@@ -68,26 +72,35 @@ public record DocumentReads(
 
   Value distinct(FindRequest request, String path, Invocation invocation) {
     limitTime(invocation);
-    RunningOperation operation = invocation.operation();
+    Operation work = workOn(request.namespace(), invocation);
     return data.engine()
         .reads()
-        .distinct(request.withSettings(settings.of(operation)), path, operation);
+        .distinct(request.withSettings(settings.of(invocation.operation())), path, work);
   }
 
   long count(FindRequest request, Invocation invocation) {
     limitTime(invocation);
-    RunningOperation operation = invocation.operation();
+    Operation work = workOn(request.namespace(), invocation);
     return VirtualCollections.has(request.namespace())
-        ? virtual.seenBy(invocation).count(request, operation)
-        : data.engine().reads().count(request, operation);
+        ? virtual.seenBy(invocation).count(request, invocation.operation())
+        : data.engine().reads().count(request, work);
   }
 
   QueryCursor aggregate(AggregateRequest request, Invocation invocation) {
     limitTime(invocation);
-    RunningOperation operation = invocation.operation();
+    Operation work = workOn(request.namespace(), invocation);
     return VirtualCollections.has(request.namespace())
-        ? virtual.seenBy(invocation).aggregate(request, operation)
-        : data.engine().reads().aggregate(request, operation);
+        ? virtual.seenBy(invocation).aggregate(request, invocation.operation())
+        : data.engine().reads().aggregate(request, work);
+  }
+
+  /** Only a read of a stored collection may run as a short one: a view can have any stages. */
+  private Operation workOn(Namespace namespace, Invocation invocation) {
+    Operation work = invocation.work();
+    if (ShortOperation.scans(work) && (VirtualCollections.has(namespace) || isView(namespace))) {
+      ShortOperation.requireTime(work);
+    }
+    return work;
   }
 
   Doc explain(AggregateRequest request, Verbosity verbosity, RunningOperation operation) {

@@ -89,7 +89,7 @@ public final class FindCommand extends Command {
     boolean byFields = first != null && (!first.startsWith("$") || first.equals("$and"));
     return byFields && QueryOptions.placement(request) != Placement.WORKER
         ? Placement.INLINE_IF_IDLE
-        : Placement.WORKER;
+        : Placement.RESTARTABLE;
   }
 
   @Override

@@ -82,6 +82,28 @@ class LongWorkTest {
     assertThat(large.reply().get("ok").float64()).as("%s", large.reply()).isEqualTo(1.0);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{find: 'c', filter: FILTER, projection: {_id: 1}}",
+        "{count: 'c', query: FILTER}",
+        "{distinct: 'c', key: '_id', query: FILTER}",
+        "{aggregate: 'c', pipeline: [{$match: FILTER}, {$count: 'n'}], cursor: {}}"
+      })
+  void withoutAThreadOnlyAReadThatTurnsOutLongWaits(String read) {
+    node.threads().holdLongOnes(true);
+    node.threads().exhaust();
+    String costly = "{$expr: {$map: {input: {$range: [{$ifNull: ['$n', 0]}, 50000]}, in: 1}}}";
+    Pending slow = begin(read.replace("FILTER", costly));
+    Pending quick = begin(read.replace("FILTER", "{a: {$gt: 4998}}"));
+    node.threads().settle();
+    assertThat(quick.reply().get("ok").float64()).isEqualTo(1.0);
+    assertThat(slow.isDone()).isFalse();
+    node.threads().holdLongOnes(false);
+    node.threads().settle();
+    assertThat(slow.reply().get("ok").float64()).isEqualTo(1.0);
+  }
+
   @Test
   void aLargeRequestIsNotEvenLookedThroughWhereItCame() {
     assertWaitsForWorker(insert(numbers(2, 5000)));

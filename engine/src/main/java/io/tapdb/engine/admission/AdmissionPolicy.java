@@ -30,8 +30,8 @@ public final class AdmissionPolicy {
 
   private static final long LONG_WRITE_BYTES = 64 << 10;
 
-  /** Of log entries, or of some 2,500 index keys: the lane and the disk take a few milliseconds. */
-  private static final long PART_BYTES = 512 << 10;
+  /** Of log entries, or of some 1,200 index keys: the lane and the disk take a few milliseconds. */
+  private static final long PART_BYTES = 256 << 10;
 
   /** The queueing delay that long writes may add to the way to a majority's disks. */
   private static final long SYNC_TARGET_MILLIS = 10;
@@ -106,7 +106,7 @@ public final class AdmissionPolicy {
   /** Whether a write of many documents commits what it has planned, and goes on in another part. */
   public static boolean endsPart(Demand demand, long logBytes, long documentBytes, long keyBytes) {
     return demand == Demand.WRITES
-        && (logBytes >= PART_BYTES || keyBytes >= PART_BYTES || documentBytes >= 4 * PART_BYTES);
+        && (logBytes >= PART_BYTES || keyBytes >= PART_BYTES || documentBytes >= 8 * PART_BYTES);
   }
 
   /**

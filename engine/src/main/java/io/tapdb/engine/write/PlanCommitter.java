@@ -87,12 +87,8 @@ final class PlanCommitter {
     TransactionEntry entry = plan.together();
     long wall = opTimes.wallMillis();
     OpTime at = opTimes.next(wall, term, entry.timestamps());
-    int operation = 0;
-    for (WritePlan.Step step : plan.steps()) {
-      if (step instanceof WritePlan.DocumentStep document) {
-        entry.recordId(operation, document.write().recordId());
-      }
-      operation++;
+    if (plan.needsRecordIds()) {
+      plan.stampRecordIds();
     }
     entry.stamp(at, wall);
     journal.append(at, entry.bytes());

@@ -47,12 +47,22 @@ final class RecordIdAssignment {
    * @throws TapdbException if the plan must not be committed
    */
   static void assign(WritePlan plan, VersionStore store) {
+    if (!plan.needsRecordIds()) {
+      return;
+    }
     RecordIdAssignment ids = new RecordIdAssignment(store, plan.steps());
     for (int step = 0; step < ids.steps.size(); step++) {
       if (ids.steps.get(step) instanceof WritePlan.DocumentStep document) {
         ids.assign(document.write(), step);
       }
     }
+  }
+
+  /** Whether it changes a stored document, whose record id is valid. */
+  static boolean isFinal(DocumentWrite write) {
+    return write.before() != null
+        && write.recordId() > 0
+        && write.recordId() < Transaction.FIRST_PROVISIONAL_ID;
   }
 
   private void assign(DocumentWrite write, int step) {

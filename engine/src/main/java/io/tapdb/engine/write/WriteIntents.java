@@ -25,7 +25,7 @@ final class WriteIntents {
 
   private record UniqueValueIntent(int table, ByteBuffer prefix) implements Intent {}
 
-  private final Map<Intent, Transaction> holders = new HashMap<>();
+  private Map<Intent, Transaction> holders = new HashMap<>();
   private final Map<Transaction, List<Intent>> byTransaction = new HashMap<>();
   private final Map<Transaction, List<LaneItem>> waiting = new LinkedHashMap<>();
 
@@ -118,7 +118,9 @@ final class WriteIntents {
   /** Releases a transaction's intents, and returns the work that waited for it, in order. */
   List<LaneItem> release(Transaction ended) {
     List<Intent> all = byTransaction.remove(ended);
-    if (all != null) {
+    if (byTransaction.isEmpty()) {
+      holders = new HashMap<>();
+    } else if (all != null) {
       all.forEach(holders::remove);
     }
     List<LaneItem> waited = waiting.remove(ended);

@@ -102,6 +102,7 @@ public final class WritePlan {
 
   private boolean definitions;
   private boolean newFormat;
+  private boolean needsRecordIds;
 
   /** The number of records whose keys it fills into an index. */
   private int filled;
@@ -121,6 +122,7 @@ public final class WritePlan {
       newFormat |= NewNames.inDefinition(definition.database(), definition.command());
     }
     if (step instanceof DocumentStep document) {
+      needsRecordIds |= !RecordIdAssignment.isFinal(document.write());
       handled += document.write().handledBytes();
       keyBytes += document.write().keyBytes();
       newFormat |= document.write().needsNewFormat();
@@ -135,8 +137,29 @@ public final class WritePlan {
   /** Logs all steps as one entry, which commits a transaction. */
   void logTogether(StatementMark mark) {
     commit = mark;
-    together = TransactionEntry.of(mark, steps.stream().map(Step::entry).toList());
-    bytes = (long) together.bytes().length + FRAME_BYTES;
+    logAs(TransactionEntry.of(mark, steps.stream().map(Step::entry).toList()));
+  }
+
+  private void logAs(TransactionEntry entry) {
+    together = entry;
+    bytes = (long) entry.bytes().length + FRAME_BYTES;
+    if (!needsRecordIds) {
+      stampRecordIds();
+    }
+  }
+
+  /** Whether the lane has to assign or check record ids. */
+  boolean needsRecordIds() {
+    return needsRecordIds;
+  }
+
+  /** Writes the final record ids into the entry for all steps. */
+  void stampRecordIds() {
+    for (int operation = 0; operation < steps.size(); operation++) {
+      if (steps.get(operation) instanceof DocumentStep document) {
+        together.recordId(operation, document.write().recordId());
+      }
+    }
   }
 
   /** Puts the mark of a link into the one entry for all steps, or else into the last entry. */
@@ -147,8 +170,7 @@ public final class WritePlan {
       add(new NoopStep(LogEntryEncoder.noop(LINK_MOVED)));
     }
     if (asOne && steps.size() > 1) {
-      together = TransactionEntry.of(mark, steps.stream().map(Step::entry).toList());
-      bytes = (long) together.bytes().length + FRAME_BYTES;
+      logAs(TransactionEntry.of(mark, steps.stream().map(Step::entry).toList()));
       return;
     }
     Step last = steps.removeLast();

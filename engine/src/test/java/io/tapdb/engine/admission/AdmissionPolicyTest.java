@@ -104,9 +104,9 @@ class AdmissionPolicyTest {
             READS  | 3000       | 3000         | 3000    | false | false
             WRITES | 1          | 2            | 1       | false | false
             WRITES | 100        | 100          | 20      | true  | false
-            WRITES | 512        | 500          | 20      | true  | true
+            WRITES | 256        | 250          | 20      | true  | true
             WRITES | 1          | 2048         | 0       | true  | true
-            WRITES | 30         | 30           | 512     | true  | true
+            WRITES | 30         | 30           | 256     | true  | true
           """)
   void writesGiveWayOnlyToWrites(
       Demand demand, long log, long documents, long keys, boolean isLong, boolean ends) {

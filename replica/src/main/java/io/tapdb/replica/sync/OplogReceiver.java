@@ -272,6 +272,8 @@ final class OplogReceiver implements StreamListener {
     }
     if (any) {
       context.oplog().appended();
+      // writers may be waiting for this member, so its long reads give way
+      context.setup().ports().workers().admission().served(false, receivedAtNanos);
     }
     if (!ended) {
       learnCommitted();
