@@ -4,7 +4,6 @@ package io.tapdb.engine.write;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
@@ -160,12 +159,7 @@ public final class CommitLane implements Writer {
       throw WriteProcessor.overflow(deep);
     }
     task.operation().planned();
-    // others may be waiting for the documents of a transaction
-    if (transaction == null && AdmissionPolicy.isLongWrite(Preemption.demand(), job.bytes())) {
-      longWrites.submit(job);
-    } else {
-      enqueue(job);
-    }
+    longWrites.submit(job);
   }
 
   private ReadView view(WriteGate gate) {
@@ -202,7 +196,7 @@ public final class CommitLane implements Writer {
 
   void enqueue(LaneItem item) {
     if (queue.add(item)) {
-      drain();
+      drain(STINT_BYTES);
     }
   }
 
@@ -298,7 +292,7 @@ public final class CommitLane implements Writer {
   /** Resumes work if the lane has stopped because there was no room. */
   public void resume() {
     if (queue.resume()) {
-      drain();
+      drain(STINT_BYTES);
     }
     waiting.resume();
     longWrites.resume();
@@ -374,10 +368,6 @@ public final class CommitLane implements Writer {
     close();
   }
 
-  private void drain() {
-    drain(STINT_BYTES);
-  }
-
   /** Does the first item, and those after it as far as they fit into the stint. */
   private void drain(long stintBytes) {
     Preemption.disable();
@@ -423,9 +413,7 @@ public final class CommitLane implements Writer {
     } catch (RuntimeException failure) {
       abandon(item, failure);
     }
-    if (longWrites.hasTurn(item)) {
-      longWrites.endTurn(store.published().isAfter(before));
-    }
+    longWrites.endTurn(item, before);
     return true;
   }
 
@@ -437,12 +425,7 @@ public final class CommitLane implements Writer {
     // first, so that nothing half done is flushed
     onFault.accept(failure);
     freeze(ErrorCode.INTERRUPTED_AT_SHUTDOWN);
-    switch (item) {
-      case WriteJob<?> job -> job.failed(admission.whyClosed());
-      case TransactionStatement<?> statement -> statement.fail(admission.whyClosed());
-      case OplogBatch batch -> batch.fail(admission.whyClosed());
-      case LaneItem.Errand errand -> {}
-    }
+    item.abandon(admission.whyClosed());
   }
 
   private void guarded(Runnable work) {
@@ -473,7 +456,7 @@ public final class CommitLane implements Writer {
       abandon(batch, failure);
     }
     if (!passed(batch) || queue.done()) {
-      drain();
+      drain(STINT_BYTES);
     }
   }
 

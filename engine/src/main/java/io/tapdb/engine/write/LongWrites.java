@@ -5,6 +5,7 @@ import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.admission.SyncBacklog;
 import io.tapdb.engine.store.VersionStore;
+import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,9 +41,15 @@ final class LongWrites {
     this.workers = workers;
   }
 
-  /** Submits a job when its turn has come; on the worker that has planned it. */
+  /** Submits a short job at once, and a long one in its turn; on the thread that has planned it. */
   void submit(WriteJob<?> job) {
-    job.isLong = true;
+    // others may be waiting for the documents of a transaction
+    job.isLong =
+        job.transaction == null && AdmissionPolicy.isLongWrite(Preemption.demand(), job.bytes());
+    if (!job.isLong) {
+      lane.enqueue(job);
+      return;
+    }
     WriteJob<?> next;
     synchronized (this) {
       waiting.add(job);
@@ -58,12 +65,15 @@ final class LongWrites {
     return item == admitted;
   }
 
-  /** Ends the turn of the admitted job, whatever has become of it; lane only. */
-  void endTurn(boolean hasLogged) {
+  /** Called by the lane after an item, whatever has become of it, with the last entry before it. */
+  void endTurn(LaneItem item, OpTime before) {
+    if (!hasTurn(item)) {
+      return;
+    }
     WriteJob<?> next;
     synchronized (this) {
       admitted = null;
-      if (hasLogged) {
+      if (store.published().isAfter(before)) {
         backlog.committed(store.published(), clock.millis());
       }
       next = admitNext();
