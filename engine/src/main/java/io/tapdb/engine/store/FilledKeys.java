@@ -26,44 +26,44 @@ final class FilledKeys {
   /** The timestamp of the first run. No query uses the index before the last one is there. */
   private final long timestamp;
 
-  private final Queue<KeyRun> added = new ConcurrentLinkedQueue<>();
-  private volatile List<KeyRun> merged = List.of();
+  private final Queue<SortedRun> added = new ConcurrentLinkedQueue<>();
+  private volatile List<SortedRun> merged = List.of();
 
   FilledKeys(long timestamp) {
     this.timestamp = timestamp;
   }
 
-  void add(KeyRun run) {
+  void add(SortedRun run) {
     added.add(run);
   }
 
   /** A cursor for each run. A scan of everything is worth merging them all first. */
   List<EntryCursor> cursors(KeyRange range, boolean reverse) {
-    List<KeyRun> runs = runs(range.low() == null && range.high() == null);
+    List<SortedRun> runs = runs(range.low() == null && range.high() == null);
     return runs.stream().map(run -> run.cursor(range, reverse)).toList();
   }
 
-  private List<KeyRun> runs(boolean asOne) {
+  private List<SortedRun> runs(boolean asOne) {
     // in this order, because a merge publishes its result before it removes what it has merged
-    List<KeyRun> runs = new ArrayList<>(added);
+    List<SortedRun> runs = new ArrayList<>(added);
     int unmerged = runs.size();
     runs.addAll(merged);
     return (asOne ? runs.size() > 1 : unmerged > MAX_UNMERGED) ? merge(asOne) : runs;
   }
 
   /** Merges the added runs, together with all others or with those of a similar, small size. */
-  private synchronized List<KeyRun> merge(boolean asOne) {
-    List<KeyRun> kept = new ArrayList<>(merged);
-    List<KeyRun> joined = new ArrayList<>(added);
+  private synchronized List<SortedRun> merge(boolean asOne) {
+    List<SortedRun> kept = new ArrayList<>(merged);
+    List<SortedRun> joined = new ArrayList<>(added);
     int taken = joined.size();
-    long size = joined.stream().mapToLong(KeyRun::size).sum();
+    long size = joined.stream().mapToLong(SortedRun::size).sum();
     while (!kept.isEmpty()
         && (asOne || kept.getLast().size() <= Math.min(2 * size, MAX_SHORT_MERGE_KEYS - size))) {
       size += kept.getLast().size();
       joined.add(kept.removeLast());
     }
     if (!joined.isEmpty()) {
-      kept.add(joined.size() == 1 ? joined.getFirst() : KeyRun.merge(joined));
+      kept.add(joined.size() == 1 ? joined.getFirst() : SortedRun.merge(joined));
     }
     merged = kept;
     for (int i = 0; i < taken; i++) {
@@ -76,20 +76,14 @@ final class FilledKeys {
     return Long.compareUnsigned(timestamp, readTimestamp) <= 0;
   }
 
-  /**
-   * The versions of a key, with the filled one as the oldest.
-   *
-   * @param written its newest version from a write, or null
-   */
-  Version below(Version written, byte[] key) {
-    if (written == null || written.at(timestamp) == null) {
-      for (KeyRun run : runs(false)) {
-        Version filled = run.versionOf(key, timestamp);
-        if (filled != null) {
-          return Version.over(written, filled);
-        }
+  /** The filled version of a key, or null. */
+  Version find(byte[] key) {
+    for (SortedRun run : runs(false)) {
+      Version filled = run.versionOf(key, timestamp);
+      if (filled != null) {
+        return filled;
       }
     }
-    return written;
+    return null;
   }
 }

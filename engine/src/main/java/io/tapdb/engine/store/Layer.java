@@ -16,6 +16,11 @@ interface Layer {
   /** Like {@link #find} for a record. */
   Version findRecord(int table, long recordId, long readTimestamp);
 
+  /** Like {@link #findRecord}, but may cut a record to that length instead of copying all of it. */
+  default Version peekRecord(int table, long recordId, long readTimestamp, int length) {
+    return findRecord(table, recordId, readTimestamp);
+  }
+
   /** Iterates over the visible entries of a table; null if this layer has none of that table. */
   EntryCursor cursor(int table, KeyRange range, boolean reverse, long readTimestamp);
 

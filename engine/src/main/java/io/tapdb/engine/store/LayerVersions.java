@@ -30,7 +30,7 @@ final class LayerVersions implements SpillStore.Versions {
       table = tables.next();
       keys = memtable.cursor(table, KeyRange.ALL, false, memtable.lastTimestamp());
     }
-    version = memtable.find(table, keys.key(), memtable.lastTimestamp());
+    version = memtable.versions(table, keys.key());
     passed.add(table, keys.key());
     return true;
   }

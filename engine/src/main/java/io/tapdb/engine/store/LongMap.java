@@ -16,15 +16,7 @@ import java.lang.invoke.VarHandle;
  */
 final class LongMap<T> {
   private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Object[].class);
-  static final int FIRST_SLOTS = 64;
-  private static final int NEIGHBOUR_BITS = 6;
-  private static final int NEIGHBOURS = (1 << NEIGHBOUR_BITS) - 1;
-
-  /**
-   * From a taken slot to the next one to try. It leaps over a run of neighbours, through which each
-   * key of another run would have to walk; being odd, it reaches every slot.
-   */
-  private static final int STEP = (1 << NEIGHBOUR_BITS) + 1;
+  private static final int FIRST_SLOTS = 64;
 
   private static final class Arrays {
     final long[] keys;
@@ -42,7 +34,7 @@ final class LongMap<T> {
   T get(long key) {
     Arrays now = arrays;
     int mask = now.keys.length - 1;
-    for (int slot = slot(key, mask); ; slot = (slot + STEP) & mask) {
+    for (int slot = slot(key, mask); ; slot = (slot + 1) & mask) {
       Object value = SLOT.getAcquire(now.values, slot);
       if (value == null) {
         return null;
@@ -68,7 +60,7 @@ final class LongMap<T> {
     int mask = into.keys.length - 1;
     int slot = slot(key, mask);
     while (into.values[slot] != null && into.keys[slot] != key) {
-      slot = (slot + STEP) & mask;
+      slot = (slot + 1) & mask;
     }
     boolean isNew = into.values[slot] == null;
     into.keys[slot] = key;
@@ -87,14 +79,8 @@ final class LongMap<T> {
     return grown;
   }
 
-  /**
-   * Adjacent keys have adjacent slots, so that a scan in record order, and the garbage collector,
-   * access memory sequentially.
-   */
   private static int slot(long key, int mask) {
-    long mixed = (key >>> NEIGHBOUR_BITS) * 0x9E3779B97F4A7C15L;
-    int start = (int) (mixed ^ (mixed >>> 32)) << NEIGHBOUR_BITS;
-    return (start | ((int) key & NEIGHBOURS)) & mask;
+    return KeyHash.of(key) & mask;
   }
 
   @SuppressWarnings("unchecked")

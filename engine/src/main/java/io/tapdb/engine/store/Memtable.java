@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.document.bson.Doc;
 import io.tapdb.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,20 +10,24 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A layer on the heap: it takes every write of one range of timestamps until it is sealed.
+ * A layer in memory: it takes every write of one range of timestamps until it is sealed.
  *
  * <p>Only the commit lane writes; any thread reads. No key is ever removed from it, and a version
  * is replaced only by another one of the same log entry, so a sealed memtable is safe to read
  * without synchronization.
+ *
+ * <p>Keys, values and the means to find them are in an {@link Arena}, so the collector sees a few
+ * objects for each table and none for an entry. The arena is released with the last {@link View}
+ * that has this layer.
  */
 final class Memtable implements Layer {
   private static final Invariant SEALED_IS_IMMUTABLE =
       new Invariant("a sealed memtable is not written");
 
-  /** The heap size of an entry besides its key and value: map slots, version, array headers. */
+  /** About what an entry takes besides its key and value: headers, version, tree and hash table. */
   private static final int ENTRY_BYTES = 96;
 
-  /** The heap size of an empty section. It counts only where there are more than a few. */
+  /** The size of an empty section. It counts only where there are more than a few. */
   private static final int SECTION_BYTES = 1200;
 
   private static final int FEW_SECTIONS = 64;
@@ -33,16 +38,30 @@ final class Memtable implements Layer {
    */
   private static final int PATCHED_SHARE = 8;
 
+  /** What the merges of an index build's runs take for each key: a few copies of its address. */
+  private static final int MERGE_BYTES = 16;
+
+  private final Arena arena;
+  private final ReferenceCount references = new ReferenceCount();
   private final LongMap<Section> sections = new LongMap<>();
   private final List<Integer> tables = new ArrayList<>();
   private final Set<Integer> counted = new HashSet<>();
   private final long startTimestamp;
   private boolean sealed;
   private volatile long lastTimestamp;
-  private volatile long heapBytes;
+  private volatile long estimate;
   private volatile boolean hasPatches;
 
+  /** The blob of the last record, which the two tables of a time series collection share. */
+  private int lastRecord;
+
+  /** A memtable on the heap, which need not be released. */
   Memtable(long startTimestamp) {
+    this(startTimestamp, new ChunkPool(false));
+  }
+
+  Memtable(long startTimestamp, ChunkPool pool) {
+    this.arena = new Arena(pool);
     this.startTimestamp = startTimestamp;
     this.lastTimestamp = startTimestamp;
   }
@@ -58,11 +77,33 @@ final class Memtable implements Layer {
    * @param timestamp not before that of any version put so far
    */
   void put(int table, byte[] key, long timestamp, byte[] value) {
-    Version before = writableSection(table).put(key, timestamp, value);
-    boolean replaced = before != null && before.timestamp == timestamp;
-    heapBytes =
-        heapBytes + bytes(table, key, value) - (replaced ? bytes(table, key, before.value) : 0);
-    lastTimestamp = timestamp;
+    if (Tables.isSeriesOrder(table)
+        && value != null
+        && lastRecord != Arena.NONE
+        && Blobs.compare(arena, lastRecord, value, 0) == 0) {
+      add(table, key, timestamp, lastRecord, 0);
+    } else {
+      add(table, key, timestamp, Blobs.add(arena, value), value == null ? 0 : value.length);
+    }
+  }
+
+  /** Like {@link #put(int, byte[], long, byte[])}, for a document that may be part of an array. */
+  void putRecord(int table, long recordId, long timestamp, Doc record) {
+    lastRecord = Blobs.add(arena, record.bytes(), record.offset(), record.length());
+    add(table, Tables.recordKey(recordId), timestamp, lastRecord, record.length());
+  }
+
+  private void add(int table, byte[] key, long timestamp, int value, int valueBytes) {
+    writableSection(table).put(key, timestamp, value);
+    grow(ENTRY_BYTES + key.length + valueBytes);
+    if (lastTimestamp != timestamp) {
+      lastTimestamp = timestamp;
+    }
+  }
+
+  private void grow(long bytes) {
+    long before = estimate;
+    estimate = before + bytes;
   }
 
   /**
@@ -71,40 +112,39 @@ final class Memtable implements Layer {
    * @return false if the whole record has to be put instead
    */
   boolean patch(int table, long recordId, long timestamp, byte[] patch) {
-    Version newest = newestRecord(table, recordId);
+    Version newest = peekRecord(table, recordId, timestamp, RecordPatch.MIN_BYTES);
     if (newest != null && !RecordPatch.isPatch(table, newest.value)) {
       return false;
     }
-    byte[] sinceBelow = newest == null ? patch : RecordPatch.join(newest.value, patch);
+    byte[] sinceBelow =
+        newest == null
+            ? patch
+            : RecordPatch.join(findRecord(table, recordId, timestamp).value, patch);
     if (sinceBelow == null) {
       return false;
     }
     hasPatches = true;
     put(table, Tables.recordKey(recordId), timestamp, sinceBelow);
     if (newest == null) {
-      long counted = heapBytes;
-      heapBytes = counted + RecordPatch.recordLength(patch) / PATCHED_SHARE;
+      grow(RecordPatch.recordLength(patch) / PATCHED_SHARE);
     }
     return true;
   }
 
   /** Adds a version of each key of a run, to a table that is read in ranges; commit lane only. */
   void put(int table, KeyRun keys, long timestamp) {
-    sections.put(table, new RunSection(keys, timestamp, writableSection(table)));
+    Section later = new TreeSection(arena, Tables.RANGE);
+    sections.put(
+        table, new RunSection(later, keys.copyTo(arena), timestamp, writableSection(table)));
     // counted like single versions, which bounds the number of runs that a read has to merge
-    heapBytes = heapBytes + (long) ENTRY_BYTES * keys.size() + keys.heapBytes();
+    grow((long) ENTRY_BYTES * keys.size() + keys.bytes());
     lastTimestamp = timestamp;
   }
 
   /** Adds keys of an index that is being built; commit lane only. */
   void fill(int table, KeyRun keys, long timestamp) {
-    Section lowest = writableSection(table);
-    while (lowest instanceof RunSection stacked) {
-      lowest = stacked.earlier();
-    }
-    ((RangeSection) lowest).fill(keys, timestamp);
-    // merging the runs takes as much again
-    heapBytes = heapBytes + ENTRY_BYTES + 2 * keys.heapBytes();
+    writableSection(table).fill(keys.copyTo(arena), timestamp);
+    grow(ENTRY_BYTES + keys.bytes() + (long) MERGE_BYTES * keys.size());
     lastTimestamp = timestamp;
   }
 
@@ -114,21 +154,14 @@ final class Memtable implements Layer {
     }
     Section section = sections.get(table);
     if (section == null) {
-      section = Section.of(table);
+      section = new TreeSection(arena, Tables.kind(table));
       sections.put(table, section);
       synchronized (tables) {
         tables.add(table);
-        heapBytes = heapBytes + (tables.size() > FEW_SECTIONS ? SECTION_BYTES : 0);
+        grow(tables.size() > FEW_SECTIONS ? SECTION_BYTES : 0);
       }
     }
     return section;
-  }
-
-  /** The two tables of a time series collection share each document. */
-  private static int bytes(int table, byte[] key, byte[] value) {
-    return ENTRY_BYTES
-        + key.length
-        + (value == null || Tables.isSeriesOrder(table) ? 0 : value.length);
   }
 
   /** Notes that the counts of the collection changed here; commit lane only. */
@@ -154,26 +187,42 @@ final class Memtable implements Layer {
     return section != null && section.hasNewer(prefix, timestamp);
   }
 
-  boolean recordHasNewer(int table, long recordId, long timestamp) {
-    Version newest = newestRecord(table, recordId);
-    return newest != null && Long.compareUnsigned(newest.timestamp, timestamp) > 0;
+  /**
+   * Like {@link #hasNewer}, for a caller that holds no view; true if the arena has been released.
+   */
+  boolean mayHaveNewer(int table, byte[] prefix, long timestamp) {
+    if (!references.tryRetain()) {
+      return true;
+    }
+    try {
+      return hasNewer(table, prefix, timestamp);
+    } finally {
+      release();
+    }
   }
 
-  private Version newestRecord(int table, long recordId) {
-    return sections.get(table) instanceof RecordSection records ? records.newest(recordId) : null;
+  /** The newest version of a key with all older ones, or null. */
+  Version versions(int table, byte[] key) {
+    Section section = sections.get(table);
+    return section == null ? null : section.versions(key);
   }
 
   @Override
   public Version find(int table, byte[] key, long readTimestamp) {
     Section section = sections.get(table);
-    Version newest = section == null ? null : section.newest(key);
-    return newest == null ? null : newest.at(readTimestamp);
+    return section == null ? null : section.find(key, readTimestamp);
   }
 
   @Override
   public Version findRecord(int table, long recordId, long readTimestamp) {
-    Version newest = newestRecord(table, recordId);
-    return newest == null ? null : newest.at(readTimestamp);
+    return peekRecord(table, recordId, readTimestamp, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public Version peekRecord(int table, long recordId, long readTimestamp, int length) {
+    return sections.get(table) instanceof TreeSection records
+        ? records.peek(Tables.recordKey(recordId), readTimestamp, length)
+        : null;
   }
 
   @Override
@@ -185,7 +234,7 @@ final class Memtable implements Layer {
   @Override
   public boolean opensAtOnce(int table) {
     Section section = sections.get(table);
-    return section == null || (section instanceof RangeSection keys && !keys.isFilled());
+    return section == null || (section instanceof TreeSection keys && !keys.isFilled());
   }
 
   @Override
@@ -203,8 +252,21 @@ final class Memtable implements Layer {
     return lastTimestamp;
   }
 
+  /** The estimate, unless the arena is larger by more than its unfilled chunks explain. */
   @Override
   public long heapBytes() {
-    return heapBytes;
+    return Math.max(estimate, arena.bytes() - 2 * ChunkPool.CHUNK_BYTES);
+  }
+
+  @Override
+  public void retain() {
+    references.retain();
+  }
+
+  @Override
+  public void release() {
+    if (references.release()) {
+      arena.release();
+    }
   }
 }

@@ -62,6 +62,11 @@ public interface RecordCache {
    */
   default void refresh(int table, EntryCursor changes, long timestamp) {}
 
+  /** Whether it lies outside the heap; the memtables of its store then do too. */
+  default boolean isOffHeap() {
+    return false;
+  }
+
   /** Forgets a table. */
   default void drop(int table) {}
 

@@ -29,6 +29,9 @@ public final class RecordPatch {
   private static final int PIECE_BYTES = 8;
   private static final int NEW = -1;
 
+  /** So many first bytes of a value tell whether it is a patch. */
+  static final int MIN_BYTES = HEADER_BYTES + 1;
+
   /** Fewer equal bytes are not worth a piece. */
   private static final int MIN_EQUAL = 32;
 
@@ -92,7 +95,7 @@ public final class RecordPatch {
   /** Whether a value of a layer, which may be null, is a patch. */
   public static boolean isPatch(int table, byte[] value) {
     return value != null
-        && value.length > HEADER_BYTES
+        && value.length >= MIN_BYTES
         && Tables.kind(table) == Tables.RECORDS
         && ByteBuffer.wrap(value).getInt() == MARK;
   }

@@ -5,38 +5,48 @@ import java.util.List;
 
 /**
  * A section of an index after one write has changed very many of its keys. These lie as a sorted
- * run between what was written earlier and later, so the lane need not insert them one by one, and
- * the garbage collector has two arrays to trace instead of four objects for each key.
+ * run between what was written earlier and later, so the lane need not insert them one by one.
  */
-final class RunSection extends Section {
-  private final RangeSection later = new RangeSection();
-  private final KeyRun run;
+final class RunSection implements Section {
+  private final Section later;
+  private final SortedRun run;
   private final long timestamp;
   private final Section earlier;
 
-  RunSection(KeyRun run, long timestamp, Section earlier) {
+  RunSection(Section later, SortedRun run, long timestamp, Section earlier) {
+    this.later = later;
     this.run = run;
     this.timestamp = timestamp;
     this.earlier = earlier;
   }
 
-  Section earlier() {
-    return earlier;
+  @Override
+  public void fill(SortedRun keys, long at) {
+    earlier.fill(keys, at);
   }
 
   @Override
-  Version newest(byte[] key) {
+  public Version find(byte[] key, long readTimestamp) {
+    Version found = later.find(key, readTimestamp);
+    if (found == null && !isAfter(readTimestamp)) {
+      found = run.versionOf(key, timestamp);
+    }
+    return found == null ? earlier.find(key, readTimestamp) : found;
+  }
+
+  @Override
+  public Version versions(byte[] key) {
     return Version.over(
-        later.newest(key), Version.over(run.versionOf(key, timestamp), earlier.newest(key)));
+        later.versions(key), Version.over(run.versionOf(key, timestamp), earlier.versions(key)));
   }
 
   @Override
-  Version put(byte[] key, long at, byte[] value) {
-    return later.put(key, at, value);
+  public void put(byte[] key, long at, int value) {
+    later.put(key, at, value);
   }
 
   @Override
-  EntryCursor cursor(KeyRange range, boolean reverse, long readTimestamp) {
+  public EntryCursor cursor(KeyRange range, boolean reverse, long readTimestamp) {
     EntryCursor below = earlier.cursor(range, reverse, readTimestamp);
     if (isAfter(readTimestamp)) {
       return below;
@@ -46,7 +56,7 @@ final class RunSection extends Section {
   }
 
   @Override
-  boolean hasNewer(byte[] prefix, long since) {
+  public boolean hasNewer(byte[] prefix, long since) {
     return later.hasNewer(prefix, since)
         || (isAfter(since) && (run.hasPrefix(prefix) || earlier.hasNewer(prefix, since)));
   }

@@ -4,30 +4,30 @@ package io.tapdb.engine.store;
 /**
  * The versions of one table in one memtable: one writer, the commit lane, and many readers.
  *
- * <p>A read uses a timestamp that was published before it began.
+ * <p>A read uses a timestamp that was published before it began. What it returns is a copy.
  */
-abstract sealed class Section permits RecordSection, PointSection, RangeSection, RunSection {
-  static Section of(int table) {
-    return switch (Tables.kind(table)) {
-      case Tables.RECORDS -> new RecordSection();
-      case Tables.POINT -> new PointSection();
-      default -> new RangeSection();
-    };
-  }
+sealed interface Section permits TreeSection, RunSection {
+  /** The version of the key at that timestamp, without older ones; or null. */
+  Version find(byte[] key, long readTimestamp);
 
-  /** The newest version of the key, or null if this section has none. */
-  abstract Version newest(byte[] key);
+  /** The newest version of the key with all older ones, or null. */
+  Version versions(byte[] key);
 
   /**
-   * Adds the version made by {@link Version#after}; writer only.
+   * Adds a version, or replaces the one that the key has at that timestamp; writer only.
    *
-   * @return the previous newest version of the key, or null
+   * @param value a blob, or {@link Arena#NONE} to remove the key
    */
-  abstract Version put(byte[] key, long timestamp, byte[] value);
+  void put(byte[] key, long timestamp, int value);
+
+  /** Adds keys of an index that is being built; writer only. */
+  void fill(SortedRun keys, long timestamp);
 
   /** Iterates over the keys that have a version at that timestamp. */
-  abstract EntryCursor cursor(KeyRange range, boolean reverse, long readTimestamp);
+  EntryCursor cursor(KeyRange range, boolean reverse, long readTimestamp);
 
-  /** Whether a key that begins with the prefix has a version newer than the timestamp. */
-  abstract boolean hasNewer(byte[] prefix, long timestamp);
+  /**
+   * Whether the key, or one with that prefix in a range table, has a version after the timestamp.
+   */
+  boolean hasNewer(byte[] prefix, long timestamp);
 }

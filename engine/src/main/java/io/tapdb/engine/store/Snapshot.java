@@ -124,12 +124,14 @@ public final class Snapshot implements AutoCloseable {
 
   private byte[] committed(int table, long recordId) {
     List<byte[]> patches = null;
+    // enough to tell that a record is too long
+    int length = memoryOnly ? WouldBlock.SHORT_BYTES + 1 : Integer.MAX_VALUE;
     for (Layer layer : view.layers()) {
       if (memoryOnly && !layer.isOnHeap()) {
         requireAbsent(layer, table, Tables.recordKey(recordId));
         continue;
       }
-      Version version = layer.findRecord(table, recordId, timestamp);
+      Version version = layer.peekRecord(table, recordId, timestamp, length);
       if (version == null) {
         continue;
       }

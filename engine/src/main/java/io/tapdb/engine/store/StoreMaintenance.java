@@ -200,13 +200,18 @@ public final class StoreMaintenance {
   private boolean work(long nowMillis) throws IOException {
     SealedLayer oldest;
     History.Past crowding;
+    store.pool().trim(nowMillis);
     trimHistory(nowMillis);
     synchronized (store) {
       crowding = history.nextToSpill(store.unflushedBytes());
       oldest = sealed.oldest();
+      if (crowding != null) {
+        // another thread may drop the history meanwhile
+        crowding.layer().retain();
+      }
     }
     if (crowding != null) {
-      SpilledLayer spilled = SpilledLayer.of((Memtable) crowding.layer(), spillStore);
+      SpilledLayer spilled = spillAndRelease(crowding.layer());
       synchronized (store) {
         history.spilled(crowding, spilled);
       }
@@ -229,6 +234,14 @@ public final class StoreMaintenance {
       return true;
     }
     return spillOne();
+  }
+
+  private SpilledLayer spillAndRelease(Layer memtable) throws IOException {
+    try {
+      return SpilledLayer.of((Memtable) memtable, spillStore);
+    } finally {
+      memtable.release();
+    }
   }
 
   private void flushEmpty() throws IOException {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One value of one key, with the timestamp of the log entry that wrote it, linked to the previous
- * version.
+ * One value of one key on the heap, with the timestamp of the log entry that wrote it. Only for a
+ * spill is it linked to the previous version.
  *
  * <p>Within one member's history timestamps are strictly increasing, so they stand for optimes
  * here. An entry may change a key several times; only the last change counts, so there is one
@@ -24,17 +24,6 @@ final class Version {
     this.timestamp = timestamp;
     this.value = value;
     this.older = older;
-  }
-
-  /**
-   * Creates the next version of a key. It links to the newest one, or replaces it if the same entry
-   * wrote both. A concurrent reader finds one or the other.
-   *
-   * @param newest the newest version so far, or null
-   */
-  static Version after(Version newest, long timestamp, byte[] value) {
-    boolean again = newest != null && newest.timestamp == timestamp;
-    return new Version(timestamp, value, again ? newest.older : newest);
   }
 
   /**
@@ -58,14 +47,5 @@ final class Version {
       joined = new Version(each.timestamp, each.value, joined);
     }
     return joined;
-  }
-
-  /** The newest version at or before that timestamp, or null. */
-  Version at(long readTimestamp) {
-    Version version = this;
-    while (version != null && Long.compareUnsigned(version.timestamp, readTimestamp) > 0) {
-      version = version.older;
-    }
-    return version;
   }
 }

@@ -3,6 +3,7 @@ package io.tapdb.engine.store;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.invariant.Invariant;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
@@ -35,6 +36,7 @@ public final class VersionStore implements AutoCloseable {
   private final RecordCache cache;
   private final StoreSettings settings;
   private final StoreRoom room;
+  private final ChunkPool pool;
   private final History history;
   private final Counters counters = new Counters();
   private final KeyMoves moves = new KeyMoves();
@@ -64,12 +66,13 @@ public final class VersionStore implements AutoCloseable {
     this.cache = cache;
     cache.clear();
     this.settings = settings;
+    this.pool = cache.isOffHeap() ? ChunkPool.DIRECT : new ChunkPool(false);
     this.room = new StoreRoom(settings, base, this::unflushedBytes);
     this.history = new History(settings);
     OpTime flushed = base.flushed();
     this.published = flushed;
     this.lastPut = flushed;
-    this.active = new Memtable(flushed.timestamp());
+    this.active = new Memtable(flushed.timestamp(), pool);
     this.view = new View(List.of(active), shareStableStore(flushed), views);
     this.maintenance =
         new StoreMaintenance(this, base, scratch, sealed, history, counters, settings.spillBytes());
@@ -98,6 +101,10 @@ public final class VersionStore implements AutoCloseable {
 
   RecordCache cache() {
     return cache;
+  }
+
+  ChunkPool pool() {
+    return pool;
   }
 
   LeakDetector leakDetector() {
@@ -273,6 +280,12 @@ public final class VersionStore implements AutoCloseable {
     active.put(table, key, opTime.timestamp(), value);
   }
 
+  /** Adds an unpublished version of a record. */
+  public void putRecord(int table, long recordId, OpTime opTime, Doc record) {
+    advanceLastPut(opTime);
+    active.putRecord(table, recordId, opTime.timestamp(), record);
+  }
+
   /**
    * Adds an unpublished version of a record as a {@link RecordPatch}.
    *
@@ -370,13 +383,13 @@ public final class VersionStore implements AutoCloseable {
     active.seal();
     sealed.add(new SealedLayer(active, lastPut, active.tables(), changed, droppedInActive));
     droppedInActive = new ArrayList<>();
-    active = new Memtable(lastPut.timestamp());
+    active = new Memtable(lastPut.timestamp(), pool);
     renewView();
   }
 
   /** Whether a record changed after that timestamp; true if that is no longer known. */
   public boolean recordChangedSince(int table, long recordId, long timestamp) {
-    return view.recordChangedSince(table, recordId, timestamp);
+    return prefixChangedSince(table, Tables.recordKey(recordId), timestamp);
   }
 
   /**
@@ -470,6 +483,8 @@ public final class VersionStore implements AutoCloseable {
         closed = true;
         history.clear().forEach(View::release);
         view.release();
+        // takes what the lane still has queued
+        active = new Memtable(lastPut.timestamp());
       }
     }
     cache.clear();

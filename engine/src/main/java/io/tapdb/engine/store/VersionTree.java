@@ -1,248 +1,178 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
-
 /**
- * The newest version of each key, in key order: a B+ tree for one writer and readers without locks.
- * A search misses the processor's cache a few times, where a skip list does at every step.
+ * The keys of a section in order: a B+ tree in an {@link Arena}, for one writer and readers without
+ * locks. A search misses the processor's cache a few times, where a skip list does at every step.
  *
- * <p>The keys of a node never change. A new key replaces its leaf by a copy, and a split the parent
- * too. So a reader may be in a node that has been replaced, but that has everything that was put
+ * <p>A {@link TreeNode} takes new keys in place. A full one is replaced by two copies, and stays as
+ * it was. So a reader may be in a node that has been replaced, but that has everything that was put
  * before the reader began. No key is ever removed.
  */
 final class VersionTree {
-  static final int MAX_KEYS = 32;
   private static final byte[] MIN_KEY = {};
-  private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Object[].class);
-  private static final VarHandle LONG =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-  private volatile Node root = new Node(true, MIN_KEY, null, new byte[0][], new Object[0]);
+  private final Arena arena;
+  private volatile int root;
 
-  /** What the running {@link #put} has found. */
-  private Version replaced;
+  /** The writer's position: the leaf of its last key, where ascending keys need no search. */
+  private final TreeNode position;
 
-  /** A leaf has a version for each key, and any other node the child that begins with it. */
-  static final class Node {
-    final boolean isLeaf;
+  /** The last key if it is the greatest of all, or else none. */
+  private int appended;
 
-    /** The node is for keys from the one to before the other, which is null for the last node. */
-    final byte[] low;
+  VersionTree(Arena arena) {
+    this.arena = arena;
+    this.position = TreeNode.create(arena, true, Arena.NONE, Arena.NONE);
+    this.root = position.address();
+  }
 
-    final byte[] high;
-    final byte[][] keys;
-    final Object[] slots;
+  /** The blob with that key, or {@link Arena#NONE}. */
+  int get(byte[] key) {
+    TreeNode leaf = new TreeNode(arena);
+    moveToLeaf(leaf, key);
+    int rank = leaf.search(key);
+    return rank < 0 ? Arena.NONE : leaf.slot(rank);
+  }
 
-    /** How many bytes all keys of that range begin with, and the next eight of each key. */
-    final int shared;
-
-    final long[] heads;
-
-    Node(boolean isLeaf, byte[] low, byte[] high, byte[][] keys, Object[] slots) {
-      this.isLeaf = isLeaf;
-      this.low = low;
-      this.high = high;
-      this.keys = keys;
-      this.slots = slots;
-      this.shared = high == null ? 0 : Arrays.mismatch(low, high);
-      this.heads = new long[keys.length];
-      Arrays.setAll(heads, i -> head(keys[i]));
-    }
-
-    /** A copy with one more key at that index. */
-    Node(Node node, int at, byte[] key, Object slot) {
-      this.isLeaf = node.isLeaf;
-      this.low = node.low;
-      this.high = node.high;
-      this.shared = node.shared;
-      int size = node.keys.length;
-      this.keys = withGap(node.keys, new byte[size + 1][], at, size);
-      this.slots = withGap(node.slots, new Object[size + 1], at, size);
-      this.heads = withGap(node.heads, new long[size + 1], at, size);
-      keys[at] = key;
-      slots[at] = slot;
-      heads[at] = head(key);
-    }
-
-    private static <T> T withGap(T from, T to, int at, int size) {
-      System.arraycopy(from, 0, to, 0, at);
-      System.arraycopy(from, at, to, at + 1, size - at);
-      return to;
-    }
-
-    private long head(byte[] key) {
-      if (key.length >= shared + Long.BYTES) {
-        return (long) LONG.get(key, shared);
-      }
-      long head = 0;
-      for (int i = shared; i < key.length; i++) {
-        head |= (key[i] & 0xFFL) << (Long.SIZE - Byte.SIZE * (i - shared + 1));
-      }
-      return head;
-    }
-
-    /** Like a binary search of an array, for a key from the low to the high bound. */
-    int search(byte[] key) {
-      long head = head(key);
-      int from = 0;
-      int to = keys.length;
-      while (from < to) {
-        int middle = (from + to) >>> 1;
-        int order =
-            heads[middle] != head
-                ? Long.compareUnsigned(heads[middle], head)
-                : Arrays.compareUnsigned(keys[middle], key);
-        if (order == 0) {
-          return middle;
-        }
-        if (order < 0) {
-          from = middle + 1;
-        } else {
-          to = middle;
-        }
-      }
-      return ~from;
-    }
-
-    /** The index of the last key that is not after this one, or -1. */
-    int floor(byte[] key) {
-      int found = search(key);
-      return found >= 0 ? found : ~found - 1;
-    }
-
-    /** The index of the last key before this one, or -1; null is after all keys. */
-    int lower(byte[] key) {
-      int found = key == null ? keys.length : search(key);
-      return (found >= 0 ? found : ~found) - 1;
-    }
-
-    Object slot(int at) {
-      return SLOT.getAcquire(slots, at);
-    }
-
-    Node half(boolean upper) {
-      int middle = keys.length / 2;
-      int from = upper ? middle : 0;
-      int to = upper ? keys.length : middle;
-      return new Node(
-          isLeaf,
-          upper ? keys[middle] : low,
-          upper ? high : keys[middle],
-          Arrays.copyOfRange(keys, from, to),
-          Arrays.copyOfRange(slots, from, to));
+  private void moveToLeaf(TreeNode node, byte[] key) {
+    node.moveTo(root);
+    while (!node.isLeaf()) {
+      node.descend(node.floor(key));
     }
   }
 
-  /** The newest version of the key, or null. */
-  Version get(byte[] key) {
-    Node leaf = leafOf(key);
-    int at = leaf.search(key);
-    return at < 0 ? null : (Version) leaf.slot(at);
-  }
-
-  private Node leafOf(byte[] key) {
-    Node node = root;
-    while (!node.isLeaf) {
-      node = (Node) node.slot(node.floor(key));
-    }
-    return node;
-  }
-
-  /** See {@link Section#put}. */
-  Version put(byte[] key, long timestamp, byte[] value) {
-    Node top = put(root, key, timestamp, value);
-    if (top.keys.length > MAX_KEYS) {
-      Node upper = top.half(true);
-      byte[][] keys = {MIN_KEY, upper.low};
-      root = new Node(false, MIN_KEY, null, keys, new Object[] {top.half(false), upper});
-    } else if (top != root) {
-      root = top;
-    }
-    return replaced;
-  }
-
-  /** Returns the node, or the copy that is to replace it, which may have one key too many. */
-  private Node put(Node node, byte[] key, long timestamp, byte[] value) {
-    if (node.isLeaf) {
-      int at = node.search(key);
-      replaced = at < 0 ? null : (Version) node.slots[at];
-      Version version = Version.after(replaced, timestamp, value);
-      if (at < 0) {
-        return new Node(node, ~at, key, version);
+  /** The blob with that key, which is added without a tag if there is none; writer only. */
+  int add(byte[] key) {
+    int rank = position.count();
+    if (appended == Arena.NONE
+        || rank == TreeNode.SLOTS
+        || Blobs.compare(arena, appended, key, 0) >= 0) {
+      appended = Arena.NONE;
+      moveToLeafWithRoom(key);
+      int found = position.search(key);
+      if (found >= 0) {
+        return position.slot(found);
       }
-      SLOT.setRelease(node.slots, at, version);
-      return node;
+      rank = ~found;
     }
-    int at = node.floor(key);
-    Node child = put((Node) node.slots[at], key, timestamp, value);
-    if (child.keys.length <= MAX_KEYS) {
-      if (child != node.slots[at]) {
-        SLOT.setRelease(node.slots, at, child);
-      }
-      return node;
+    int blob = Blobs.add(arena, key);
+    if (rank == position.count() && position.high() == Arena.NONE) {
+      appended = blob;
     }
-    Node upper = child.half(true);
-    Node copy = new Node(node, at + 1, upper.low, upper);
-    copy.slots[at] = child.half(false);
-    return copy;
+    position.insert(rank, blob);
+    return blob;
   }
 
-  /** Iterates over the keys of a range, with their newest versions. */
+  /** Splits the full nodes on the way down, so that a parent always has room for another child. */
+  private void moveToLeafWithRoom(byte[] key) {
+    int parent = Arena.NONE;
+    int rank = 0;
+    position.moveTo(root);
+    while (true) {
+      if (position.count() == TreeNode.SLOTS) {
+        split(parent, rank, key);
+      }
+      if (position.isLeaf()) {
+        return;
+      }
+      parent = position.address();
+      rank = position.floor(key);
+      position.moveTo(position.slot(rank));
+    }
+  }
+
+  /**
+   * Splits the node at the position, which has that rank in its parent, and moves to the parent.
+   */
+  private void split(int parent, int rank, byte[] key) {
+    int last = TreeNode.SLOTS - 1;
+    // ascending keys would leave every node half empty
+    boolean ascends = position.high() == Arena.NONE && position.floor(key) == last;
+    int middle = ascends ? last : TreeNode.SLOTS / 2;
+    int lower = position.copy(0, middle).address();
+    int upper = position.copy(middle, TreeNode.SLOTS).address();
+    if (parent == Arena.NONE) {
+      TreeNode top = TreeNode.create(arena, false, Arena.NONE, Arena.NONE);
+      top.insert(0, lower);
+      top.insert(1, upper);
+      root = top.address();
+      position.moveTo(root);
+    } else {
+      position.moveTo(parent);
+      // in this order, so that the upper keys can be reached at all times
+      position.insert(rank + 1, upper);
+      position.replace(rank, lower);
+    }
+  }
+
+  /** Iterates over the keys of a range. */
   Walk walk(KeyRange range, boolean reverse) {
     return new Walk(range, reverse);
   }
 
   /** Used by one thread. */
   final class Walk {
-    private final KeyRange range;
+    private final TreeNode leaf = new TreeNode(arena);
+
+    /** The leaf's parent, which leads to the next leaf without a search; empty if there is none. */
+    private final TreeNode parent = new TreeNode(arena);
+
     private final boolean reverse;
-    private Node leaf;
-    private int at;
+    private final byte[] end;
+    private int rankOfLeaf;
+    private int rank;
 
     private Walk(KeyRange range, boolean reverse) {
-      this.range = range;
       this.reverse = reverse;
+      this.end = reverse ? range.low() : range.high();
       seek(reverse ? range.high() : range.low());
     }
 
     /** See {@link EntryCursor#seek}; null is the beginning of the walk through all keys. */
     void seek(byte[] bound) {
-      if (reverse) {
-        leaf = root;
-        while (!leaf.isLeaf) {
-          leaf = (Node) leaf.slot(Math.max(0, leaf.lower(bound)));
-        }
-        at = leaf.lower(bound) + 1;
-      } else {
-        byte[] first = bound == null ? MIN_KEY : bound;
-        leaf = leafOf(first);
-        at = leaf.lower(first);
+      byte[] key = bound == null && !reverse ? MIN_KEY : bound;
+      int above = Arena.NONE;
+      leaf.moveTo(root);
+      while (!leaf.isLeaf()) {
+        above = leaf.address();
+        rankOfLeaf = reverse ? Math.max(0, leaf.lower(key)) : leaf.floor(key);
+        leaf.descend(rankOfLeaf);
       }
+      if (above != Arena.NONE) {
+        parent.moveTo(above);
+      }
+      rank = leaf.lower(key) + (reverse ? 1 : 0);
     }
 
     boolean next() {
-      while (reverse ? at == 0 : at + 1 == leaf.keys.length) {
-        if (reverse ? leaf.low.length == 0 : leaf.high == null) {
+      while (reverse ? rank == 0 : rank + 1 == leaf.count()) {
+        int bound = reverse ? leaf.low() : leaf.high();
+        if (bound == Arena.NONE) {
           return false;
         }
-        seek(reverse ? leaf.low : leaf.high);
+        if (!moveToSibling(bound)) {
+          seek(Blobs.bytes(arena, bound));
+        }
       }
-      at += reverse ? -1 : 1;
-      return reverse
-          ? range.low() == null || Arrays.compareUnsigned(key(), range.low()) >= 0
-          : range.high() == null || Arrays.compareUnsigned(key(), range.high()) < 0;
+      rank += reverse ? -1 : 1;
+      return end == null || reverse == (Blobs.compare(arena, key(), end, 0) >= 0);
     }
 
-    byte[] key() {
-      return leaf.keys[at];
+    /** False if the parent has no next leaf, or after a split not the one beyond that bound. */
+    private boolean moveToSibling(int bound) {
+      rankOfLeaf += reverse ? -1 : 1;
+      if (rankOfLeaf < 0 || rankOfLeaf >= parent.count()) {
+        return false;
+      }
+      leaf.moveTo(parent.slot(rankOfLeaf));
+      rank = reverse ? leaf.count() : -1;
+      return bound == (reverse ? leaf.high() : leaf.low());
     }
 
-    Version newest() {
-      return (Version) leaf.slot(at);
+    /** The blob of the present key. */
+    int key() {
+      return leaf.slot(rank);
     }
   }
 }

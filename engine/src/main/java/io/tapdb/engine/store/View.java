@@ -147,22 +147,6 @@ final class View {
     return Long.compareUnsigned(base.timestamp, timestamp) <= 0;
   }
 
-  /** Whether a record changed after that timestamp; true if that is no longer known. */
-  boolean recordChangedSince(int table, long recordId, long timestamp) {
-    if (!hasAllWritesSince(timestamp)) {
-      return true;
-    }
-    for (Layer layer : newestFirst) {
-      if (Long.compareUnsigned(layer.lastTimestamp(), timestamp) <= 0) {
-        return false;
-      }
-      if (((Memtable) layer).recordHasNewer(table, recordId, timestamp)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /**
    * Whether a key with that prefix changed after that timestamp; true if that is no longer known.
    */
@@ -174,7 +158,7 @@ final class View {
       if (Long.compareUnsigned(layer.lastTimestamp(), timestamp) <= 0) {
         return false;
       }
-      if (((Memtable) layer).hasNewer(table, prefix, timestamp)) {
+      if (((Memtable) layer).mayHaveNewer(table, prefix, timestamp)) {
         return true;
       }
     }

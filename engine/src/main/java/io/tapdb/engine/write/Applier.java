@@ -72,9 +72,11 @@ final class Applier {
 
   private void apply(DocumentWrite write, Doc image, OpTime opTime) {
     int table = write.collection().recordTable();
-    if (write.patch() == null || !store.patch(table, write.recordId(), opTime, write.patch())) {
-      byte[] after = write.after() == null ? null : write.after().toByteArray();
-      store.put(table, Tables.recordKey(write.recordId()), opTime, after);
+    if (write.after() == null) {
+      store.put(table, Tables.recordKey(write.recordId()), opTime, null);
+    } else if (write.patch() == null
+        || !store.patch(table, write.recordId(), opTime, write.patch())) {
+      store.putRecord(table, write.recordId(), opTime, write.after());
     }
     if (write.passedOver() != null) {
       memory.passedOver(write.passedOver());
@@ -107,7 +109,7 @@ final class Applier {
   /** Puts back a document of a collection in memory; it is not in the log. */
   void refill(DocumentWrite write, OpTime published) {
     int table = write.collection().recordTable();
-    store.put(table, Tables.recordKey(write.recordId()), published, write.after().toByteArray());
+    store.putRecord(table, write.recordId(), published, write.after());
     store.count(table, 1, write.bytesChange(), write.recordId(), Integer.MAX_VALUE);
     putKeys(write, published);
   }

@@ -57,9 +57,10 @@ class HeapBudgetsTest {
 
   @ParameterizedTest
   @CsvSource({"POINT, 13, 8", "POINT, 4000, 8", "RANGE, 20, 0", "RANGE, 900, 0", "RECORDS, 8, 500"})
-  void memtableKnowsWhatItHolds(String kind, int keyBytes, int valueBytes) {
+  void memtableKnowsWhatItHoldsAndLeavesTheHeapEmpty(String kind, int keyBytes, int valueBytes) {
     int table = Tables.id(20, kindOf(kind));
-    Memtable memtable = new Memtable(0);
+    ChunkPool pool = new ChunkPool(true);
+    Memtable memtable = new Memtable(0, pool);
 
     long held =
         HeapHeld.by(
@@ -70,7 +71,8 @@ class HeapBudgetsTest {
               return memtable;
             });
 
-    assertThat(held).isBetween(BUDGET / 10 * 8L, BUDGET / 10 * 12L);
+    assertThat(held).isLessThan(BUDGET / 50);
+    assertThat(pool.bytes()).isBetween(BUDGET / 10 * 7L, BUDGET / 10 * 12L);
   }
 
   private static int kindOf(String name) {

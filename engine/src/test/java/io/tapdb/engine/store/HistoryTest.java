@@ -263,9 +263,10 @@ class HistoryTest {
     history.noteSnapshotRead(0);
     add(view(10, memtable), 0);
     History.Past oldest = history.nextToSpill(0);
+    SpilledLayer spilled = SpilledLayer.of(memtable, scratch);
     history.clear().forEach(View::release);
     assertThat(history.clear()).isEmpty();
-    history.spilled(oldest, SpilledLayer.of(memtable, scratch));
+    history.spilled(oldest, spilled);
     assertThat(scratch.open()).isZero();
     assertThat(history.find(10)).isNull();
     assertThat(closed).containsExactly(10L);

@@ -4,8 +4,8 @@ package io.tapdb.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.testkit.Seeds;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,30 +37,31 @@ class MapsTest {
   }
 
   @Test
-  void bytesMapAgreesWithAHashMap() {
+  void keyTableAgreesWithAHashMap() {
     Seeds.forEach(
         100,
         random -> {
-          BytesMap map = new BytesMap();
-          Map<ByteBuffer, Version> model = new HashMap<>();
-          Map<ByteBuffer, byte[]> keys = new HashMap<>();
+          Arena arena = new Arena(new ChunkPool(false));
+          KeyTable table = new KeyTable(arena);
+          Map<String, Integer> model = new HashMap<>();
           for (int i = 0; i < 1000; i++) {
             byte[] key = new byte[random.nextInt(4)];
             random.nextBytes(key);
-            Version version = new Version(i, null, null);
-            map.put(key, version);
-            model.put(ByteBuffer.wrap(key), version);
-            keys.put(ByteBuffer.wrap(key), key);
+            int known = model.getOrDefault(Arrays.toString(key), Arena.NONE);
+            assertThat(table.get(key)).isEqualTo(known);
+            if (known == Arena.NONE) {
+              int blob = Blobs.add(arena, key);
+              table.add(key, blob);
+              model.put(Arrays.toString(key), blob);
+            }
           }
-          model.forEach((key, value) -> assertThat(map.get(keys.get(key))).isSameAs(value));
-          assertThat(map.get(new byte[9])).isNull();
         });
   }
 
   @Test
   void readersFindEverythingThatWasPublishedBeforeTheyLooked() throws Exception {
     LongMap<Long> longs = new LongMap<>();
-    BytesMap bytes = new BytesMap();
+    Memtable bytes = new Memtable(0);
     AtomicLong published = new AtomicLong();
     ExecutorService readers = Executors.newFixedThreadPool(2);
     try {
@@ -71,7 +72,7 @@ class MapsTest {
       }
       for (long key = 1; key <= 300_000; key++) {
         longs.put(key, key);
-        bytes.put(Tables.recordKey(key), new Version(key, null, null));
+        bytes.put(Tables.SESSIONS, Tables.recordKey(key), key, null);
         published.set(key);
       }
       published.set(Long.MAX_VALUE);
@@ -84,14 +85,14 @@ class MapsTest {
   }
 
   /** Looks up published keys until the end; returns how many were not found. */
-  private static long read(LongMap<Long> longs, BytesMap bytes, AtomicLong published, long step) {
+  private static long read(LongMap<Long> longs, Memtable bytes, AtomicLong published, long step) {
     long missed = 0;
     long at = 0;
     for (long upTo = published.get(); upTo != Long.MAX_VALUE; upTo = published.get()) {
       if (upTo > 0) {
         at = (at + step) % upTo;
         long key = at + 1;
-        Version version = bytes.get(Tables.recordKey(key));
+        Version version = bytes.find(Tables.SESSIONS, Tables.recordKey(key), upTo);
         boolean found = longs.get(key) == key && version != null && version.timestamp == key;
         missed += found ? 0 : 1;
       }

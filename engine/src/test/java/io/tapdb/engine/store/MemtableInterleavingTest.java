@@ -18,14 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** One writer of a memtable against readers, which must see exactly what was published. */
 class MemtableInterleavingTest {
   private static final int RECORDS = Tables.id(20, Tables.RECORDS);
-  private static final int POINT = Tables.id(21, Tables.POINT);
+
   private static final int RANGE = Tables.id(22, Tables.RANGE);
 
   private static final int SCHEDULES = 80;
   private static final Class<?>[] SCENARIOS = {
     RecordMapGrows.class,
-    PointMapGrows.class,
-    KeyLogGrows.class,
     RootSplits.class,
     LeafSplits.class,
     RunIsStacked.class,
@@ -47,7 +45,7 @@ class MemtableInterleavingTest {
   @Test
   @Tag("full")
   void aMapThatIsPublishedBeforeItIsFilledIsFound(@TempDir Path classes) {
-    Mutant mutant = Mutant.of(LongMap.class, "Arrays grown = new", "Arrays grown = arrays = new");
+    Mutant mutant = Mutant.of(KeyTable.class, "Slots grown = new", "Slots grown = slots = new");
     assertThatThrownBy(() -> Interleavings.check(mutant, classes, SCHEDULES, RecordMapGrows.class))
         .hasMessageContaining("AssertionError: a point read is wrong");
   }
@@ -130,44 +128,28 @@ class MemtableInterleavingTest {
           List.of(),
           Arrays.class,
           List.of("sort", "setAll", "compareUnsigned", "equals"),
-          VersionTree.Node.class,
-          List.of("head", "search"));
+          Blobs.class,
+          List.of("add", "head", "compare", "shared", "prefix"),
+          TreeNode.class,
+          List.of("copy", "create", "search"));
     }
   }
 
   static final class RecordMapGrows extends WriterAndReaders {
     RecordMapGrows() {
-      super(RECORDS, LongMap.FIRST_SLOTS * 3 / 4);
-    }
-  }
-
-  static final class PointMapGrows extends WriterAndReaders {
-    PointMapGrows() {
-      super(POINT, BytesMap.FIRST_SLOTS * 3 / 4);
-    }
-  }
-
-  /** Two readers sort the keys while their array is replaced. */
-  static final class KeyLogGrows extends WriterAndReaders {
-    KeyLogGrows() {
-      super(RECORDS, SortedKeys.FIRST_SLOTS);
-    }
-
-    @Override
-    public List<Runnable> threads() {
-      return List.of(this::write, () -> scan(false), () -> scan(true));
+      super(RECORDS, KeyTable.FIRST_SLOTS / 8 * 5);
     }
   }
 
   static final class RootSplits extends WriterAndReaders {
     RootSplits() {
-      super(RANGE, VersionTree.MAX_KEYS);
+      super(RANGE, TreeNode.SLOTS);
     }
   }
 
   static final class LeafSplits extends WriterAndReaders {
     LeafSplits() {
-      super(RANGE, VersionTree.MAX_KEYS * 3 / 2);
+      super(RANGE, 2 * TreeNode.SLOTS - 1);
     }
 
     @Override

@@ -107,25 +107,22 @@ class MemtableTest {
     assertThat(memtable.hasNewer(TABLES[2], new byte[] {1, 2}, 10)).isFalse();
     assertThat(memtable.hasNewer(TABLES[2], new byte[] {1, 3}, 9)).isFalse();
     assertThat(memtable.hasNewer(TABLES[1], new byte[] {7}, 11)).isTrue();
-    assertThat(memtable.recordHasNewer(TABLES[0], 5, 13)).isTrue();
-    assertThat(memtable.recordHasNewer(TABLES[0], 5, 14)).isFalse();
-    assertThat(memtable.recordHasNewer(TABLES[0], 6, 0)).isFalse();
+    assertThat(memtable.hasNewer(TABLES[0], Tables.recordKey(5), 13)).isTrue();
+    assertThat(memtable.hasNewer(TABLES[0], Tables.recordKey(5), 14)).isFalse();
+    assertThat(memtable.hasNewer(TABLES[0], Tables.recordKey(6), 0)).isFalse();
   }
 
   @Test
   void whatOneEntryWritesAgainTakesThePlaceOfTheFirst() {
     for (int table : TABLES) {
       byte[] key = Tables.recordKey(5);
-      Memtable once = new Memtable(0);
-      once.put(table, key, 10, new byte[70]);
-      once.put(table, key, 11, new byte[20]);
       Memtable often = new Memtable(0);
       often.put(table, key, 10, new byte[70]);
       often.put(table, key, 11, new byte[5000]);
       often.put(table, key, 11, null);
       often.put(table, key, 11, new byte[20]);
-      assertThat(often.heapBytes()).isEqualTo(once.heapBytes());
-      Version newest = often.find(table, key, 11);
+      assertThat(often.heapBytes()).as("what was replaced stays in the arena").isGreaterThan(5000);
+      Version newest = often.versions(table, key);
       assertThat(newest.value).hasSize(20);
       assertThat(newest.older.value).hasSize(70);
       assertThat(newest.older.older).isNull();

@@ -2,7 +2,6 @@
 package io.tapdb.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
@@ -37,15 +36,28 @@ class SectionsTest {
   /** One write; its timestamp is its position in the list, from 1. */
   private record Write(byte[] key, byte[] value) {}
 
+  private static final class TestSection {
+    final Arena arena = new Arena(new ChunkPool(false));
+    final Section read;
+
+    TestSection(int table) {
+      read = new TreeSection(arena, Tables.kind(table));
+    }
+
+    void put(byte[] key, long timestamp, byte[] value) {
+      read.put(key, timestamp, Blobs.add(arena, value));
+    }
+  }
+
   private static final class Scene {
     private final int table;
-    private final Section section;
+    private final TestSection section;
     private final List<Write> writes = new ArrayList<>();
     private final AtomicLong published = new AtomicLong();
 
     Scene(RandomGenerator random, int kind) {
       this.table = Tables.id(20, kind);
-      this.section = Section.of(table);
+      this.section = new TestSection(table);
       for (int i = 0; i < WRITES; i++) {
         byte[] value = random.nextInt(4) == 0 ? null : new byte[] {(byte) i, (byte) (i >> 8)};
         writes.add(new Write(key(random), value));
@@ -91,7 +103,7 @@ class SectionsTest {
       KeyRange range = random.nextInt(4) == 0 ? KeyRange.ALL : ordered(low, high);
       boolean reverse = random.nextBoolean();
       NavigableMap<byte[], byte[]> expected = expected(range, timestamp);
-      EntryCursor cursor = section.cursor(range, reverse, timestamp);
+      EntryCursor cursor = section.read.cursor(range, reverse, timestamp);
       for (Map.Entry<byte[], byte[]> entry :
           (reverse ? expected.descendingMap() : expected).entrySet()) {
         assertThat(cursor.next()).isTrue();
@@ -103,8 +115,7 @@ class SectionsTest {
     }
 
     private void checkKey(byte[] key, long timestamp) {
-      Version newest = section.newest(key);
-      Version seen = newest == null ? null : newest.at(timestamp);
+      Version seen = section.read.find(key, timestamp);
       NavigableMap<byte[], byte[]> state = expected(KeyRange.prefix(key), timestamp);
       assertThat(seen != null).isEqualTo(state.containsKey(key));
       if (seen != null) {
@@ -158,20 +169,12 @@ class SectionsTest {
   }
 
   @Test
-  void theKindOfATableDecidesHowItIsKept() {
-    assertThat(Section.of(Tables.id(20, Tables.RECORDS))).isInstanceOf(RecordSection.class);
-    assertThat(Section.of(Tables.id(20, Tables.POINT))).isInstanceOf(PointSection.class);
-    assertThat(Section.of(Tables.id(20, Tables.RANGE))).isInstanceOf(RangeSection.class);
-    assertThat(Section.of(Tables.CATALOG)).isInstanceOf(RangeSection.class);
-  }
-
-  @Test
   void newerKeysAreFoundByPrefixInRangesAndWholeInPoints() {
     Seeds.forEach(
         60,
         random -> {
           Scene range = new Scene(random, Tables.RANGE);
-          Section points = Section.of(Tables.id(21, Tables.POINT));
+          TestSection points = new TestSection(Tables.id(21, Tables.POINT));
           for (int i = 0; i < 300; i++) {
             Write write = range.writes.get(i);
             range.section.put(write.key(), i + 1L, write.value());
@@ -182,28 +185,21 @@ class SectionsTest {
             byte[] prefix = Arrays.copyOf(range.key(random), random.nextInt(1, 3));
             List<byte[]> newer =
                 range.writes.subList((int) since, 300).stream().map(Write::key).toList();
-            assertThat(range.section.hasNewer(prefix, since))
+            assertThat(range.section.read.hasNewer(prefix, since))
                 .isEqualTo(newer.stream().anyMatch(key -> KeyRange.startsWith(key, prefix)));
-            assertThat(points.hasNewer(prefix, since))
+            assertThat(points.read.hasNewer(prefix, since))
                 .isEqualTo(newer.stream().anyMatch(key -> Arrays.equals(key, prefix)));
           }
         });
   }
 
   @Test
-  void recordsHaveNoPrefixes() {
-    Section records = Section.of(Tables.id(20, Tables.RECORDS));
-    assertThatThrownBy(() -> records.hasNewer(new byte[8], 0))
-        .isInstanceOf(IllegalStateException.class);
-  }
-
-  @Test
   void recordsWithNegativeIdsComeBehindTheOthers() {
-    Section records = Section.of(Tables.id(20, Tables.RECORDS));
+    TestSection records = new TestSection(Tables.id(20, Tables.RECORDS));
     records.put(Tables.recordKey(-1), 1, new byte[] {1});
     records.put(Tables.recordKey(Long.MAX_VALUE), 2, new byte[] {2});
     records.put(Tables.recordKey(0), 3, new byte[] {3});
-    EntryCursor cursor = records.cursor(KeyRange.ALL, false, 3);
+    EntryCursor cursor = records.read.cursor(KeyRange.ALL, false, 3);
     List<Long> ids = new ArrayList<>();
     while (cursor.next()) {
       ids.add(Tables.recordId(cursor.key()));

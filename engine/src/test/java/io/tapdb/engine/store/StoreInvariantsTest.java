@@ -86,6 +86,16 @@ class StoreInvariantsTest {
   }
 
   @Test
+  void aReleasedMemtableIsNotRead() {
+    Memtable memtable = new Memtable(0);
+    memtable.retain();
+    memtable.put(TABLE, KEY, 1, KEY);
+    EntryCursor cursor = memtable.cursor(TABLE, KeyRange.ALL, false, 1);
+    memtable.release();
+    assertViolates("a memtable is not used after its release", cursor::next);
+  }
+
+  @Test
   void aSealedMemtableIsNotWritten() {
     Memtable memtable = new Memtable(0);
     memtable.seal();

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 class VersionTreeTest {
   private static final byte[] BYTES = {0, 0, 1, 127, -128, -1};
 
+  private final Arena arena = new Arena(new ChunkPool(false));
+
   /** Keys of any length from none on, which share long beginnings and end in zeros. */
   private static byte[] key(RandomGenerator random, int shared) {
     int equal = random.nextInt(20) == 0 ? random.nextInt(shared + 1) : shared;
@@ -31,13 +33,13 @@ class VersionTreeTest {
         40,
         random -> {
           int shared = random.nextInt(20);
-          VersionTree tree = new VersionTree();
-          NavigableMap<byte[], Version> twin = new TreeMap<>(Arrays::compareUnsigned);
-          for (int timestamp = random.nextInt(3000); timestamp >= 0; timestamp--) {
+          VersionTree tree = new VersionTree(arena);
+          NavigableMap<byte[], Integer> twin = new TreeMap<>(Arrays::compareUnsigned);
+          for (int left = random.nextInt(3000); left >= 0; left--) {
             byte[] key = key(random, shared);
-            assertThat(tree.get(key)).isSameAs(twin.get(key));
-            assertThat(tree.put(key, timestamp, key)).isSameAs(twin.get(key));
-            assertThat(tree.get(key).older).isSameAs(twin.put(key, tree.get(key)));
+            assertThat(tree.get(key)).isEqualTo(twin.getOrDefault(key, Arena.NONE));
+            int blob = tree.add(key);
+            assertThat(blob).isEqualTo(twin.computeIfAbsent(key, any -> blob));
           }
           for (int i = 0; i < 20; i++) {
             byte[] low = random.nextInt(4) == 0 ? null : key(random, shared);
@@ -47,13 +49,14 @@ class VersionTreeTest {
         });
   }
 
-  private static void walk(
-      VersionTree tree, NavigableMap<byte[], Version> twin, KeyRange range, boolean reverse) {
+  private void walk(
+      VersionTree tree, NavigableMap<byte[], Integer> twin, KeyRange range, boolean reverse) {
     VersionTree.Walk walk = tree.walk(range, reverse);
-    for (Map.Entry<byte[], Version> entry : (reverse ? twin.descendingMap() : twin).entrySet()) {
+    for (Map.Entry<byte[], Integer> entry : (reverse ? twin.descendingMap() : twin).entrySet()) {
       if (range.contains(entry.getKey())) {
-        assertThat(walk.next() && Arrays.equals(walk.key(), entry.getKey())).isTrue();
-        assertThat(walk.newest()).isSameAs(entry.getValue());
+        assertThat(walk.next() && Arrays.equals(Blobs.bytes(arena, walk.key()), entry.getKey()))
+            .isTrue();
+        assertThat(walk.key()).isEqualTo(entry.getValue());
       }
     }
     assertThat(walk.next()).isFalse();
@@ -63,21 +66,21 @@ class VersionTreeTest {
   @Test
   void aWalkGoesOnThroughLeavesThatAreSplitMeanwhile() {
     for (boolean reverse : new boolean[] {false, true}) {
-      VersionTree tree = new VersionTree();
+      VersionTree tree = new VersionTree(arena);
       for (long id = 0; id < 10_000; id += 100) {
-        tree.put(Tables.recordKey(id), 1, null);
+        tree.add(Tables.recordKey(id));
       }
       VersionTree.Walk walk = tree.walk(KeyRange.ALL, reverse);
       long last = reverse ? Long.MAX_VALUE : -1;
       int old = 0;
       while (walk.next()) {
-        long id = Tables.recordId(walk.key());
+        long id = Tables.recordId(Blobs.bytes(arena, walk.key()));
         assertThat(reverse ? id < last : id > last).isTrue();
         last = id;
-        if (walk.newest().timestamp == 1) {
+        if (id % 100 == 0) {
           old++;
           for (long added = old; added < 10_000 && old < 100; added += 100) {
-            tree.put(Tables.recordKey(added), 2, null);
+            tree.add(Tables.recordKey(added));
           }
         }
       }

@@ -4,7 +4,6 @@ package io.tapdb.replica.sync;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -17,10 +16,7 @@ final class RecentEntries {
 
   private final int maxEntries;
   private final long maxBytes;
-  private RawEntry[] ring;
-  private int head;
-  private int size;
-  private long bytes;
+  private EntryRing ring;
 
   /** The entry before the oldest one in the buffer. */
   private OpTime before = OpTime.NULL;
@@ -28,56 +24,31 @@ final class RecentEntries {
   RecentEntries(int maxEntries, long maxBytes) {
     this.maxEntries = maxEntries;
     this.maxBytes = maxBytes;
-    this.ring = new RawEntry[Math.min(FIRST_CAPACITY, maxEntries)];
+    this.ring = new EntryRing(Math.min(FIRST_CAPACITY, maxEntries), 0);
   }
 
   /** Clears the buffer, because the oplog now ends with another entry. */
   synchronized void clear(OpTime last) {
-    Arrays.fill(ring, null);
-    head = 0;
-    size = 0;
-    bytes = 0;
+    while (ring.size() > 0) {
+      ring.removeOldest();
+    }
     before = last;
   }
 
   /** Adds an entry that was appended to the oplog; its bytes must not change any more. */
   synchronized void add(RawEntry entry) {
-    if (size == ring.length && size < maxEntries) {
-      grow();
+    int length = entry.bytes().length;
+    while (ring.size() > 0 && (ring.size() == maxEntries || ring.bytes() + length > maxBytes)) {
+      before = ring.opTime(0);
+      ring.removeOldest();
     }
-    while (size > 0 && (size == ring.length || bytes + entry.bytes().length > maxBytes)) {
-      dropOldest();
-    }
-    ring[(head + size) % ring.length] = entry;
-    size++;
-    bytes += entry.bytes().length;
-  }
-
-  private void grow() {
-    RawEntry[] larger = new RawEntry[Math.min(maxEntries, ring.length * 2)];
-    for (int i = 0; i < size; i++) {
-      larger[i] = at(i);
-    }
-    ring = larger;
-    head = 0;
-  }
-
-  private void dropOldest() {
-    RawEntry oldest = ring[head];
-    ring[head] = null;
-    head = (head + 1) % ring.length;
-    size--;
-    bytes -= oldest.bytes().length;
-    before = oldest.opTime();
-  }
-
-  private RawEntry at(int index) {
-    return ring[(head + index) % ring.length];
+    ring = ring.withRoomFor(length, maxEntries, maxBytes);
+    ring.add(entry);
   }
 
   /** The newest entry of the oplog. */
   synchronized OpTime last() {
-    return size == 0 ? before : at(size - 1).opTime();
+    return ring.size() == 0 ? before : ring.opTime(ring.size() - 1);
   }
 
   /** Whether that entry is known to be in the oplog; false if it may be further back. */
@@ -91,10 +62,10 @@ final class RecentEntries {
       return 0;
     }
     int low = 0;
-    int high = size - 1;
+    int high = ring.size() - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
-      OpTime found = at(middle).opTime();
+      OpTime found = ring.opTime(middle);
       int order = Long.compareUnsigned(found.timestamp(), opTime.timestamp());
       if (order == 0) {
         return found.equals(opTime) ? middle + 1 : -1;
@@ -121,13 +92,12 @@ final class RecentEntries {
     }
     List<RawEntry> found = new ArrayList<>();
     long taken = 0;
-    for (int i = from; i < size && found.size() < count; i++) {
-      RawEntry entry = at(i);
-      taken += entry.bytes().length;
+    for (int i = from; i < ring.size() && found.size() < count; i++) {
+      taken += ring.length(i);
       if (taken > max && !found.isEmpty()) {
         break;
       }
-      found.add(entry);
+      found.add(ring.get(i));
     }
     return found;
   }
@@ -138,6 +108,6 @@ final class RecentEntries {
    */
   synchronized Position position(OpTime opTime) {
     int behind = indexBehind(opTime);
-    return behind > 0 ? at(behind - 1).position() : RawEntry.roughly(opTime);
+    return behind > 0 ? ring.get(behind - 1).position() : RawEntry.roughly(opTime);
   }
 }

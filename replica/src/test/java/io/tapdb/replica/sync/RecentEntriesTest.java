@@ -8,6 +8,7 @@ import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -107,7 +108,13 @@ class RecentEntriesTest {
     if (from + 1 < all.size() - kept) {
       assertThat(found).isNull();
     } else {
-      assertThat(found).isEqualTo(all.subList(from + 1, all.size()));
+      assertThat(found).hasSize(all.size() - from - 1);
+      for (RawEntry each : found) {
+        RawEntry added = all.get(++from);
+        assertThat(
+                each.opTime().equals(added.opTime()) && Arrays.equals(each.bytes(), added.bytes()))
+            .isTrue();
+      }
     }
   }
 }

@@ -5,6 +5,7 @@ import com.sun.management.ThreadMXBean;
 import io.netty.util.internal.PlatformDependent;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.store.ChunkPool;
 import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.server.config.MemoryPlan;
 import java.lang.management.BufferPoolMXBean;
@@ -63,7 +64,7 @@ final class ProcessMemory {
             .filter(pool -> pool.getName().equals("direct"))
             .mapToLong(BufferPoolMXBean::getMemoryUsed)
             .sum();
-    return nettyBytes + jdkBytes - PageCache.directBytes();
+    return nettyBytes + jdkBytes - PageCache.directBytes() - ChunkPool.directBytes();
   }
 
   /** Begins to count the bytes that the calling thread allocates. */

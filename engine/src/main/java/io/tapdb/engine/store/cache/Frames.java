@@ -28,7 +28,7 @@ final class Frames {
   /** What the slabs of all caches in this JVM take of its direct memory. */
   static final LongAdder DIRECT_BYTES = new LongAdder();
 
-  private final boolean direct;
+  final boolean direct;
   private final int slabShift;
   private final ByteBuffer[] slabs;
   private volatile int capacity;

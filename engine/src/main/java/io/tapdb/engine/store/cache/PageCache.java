@@ -114,6 +114,11 @@ public final class PageCache implements RecordCache {
   }
 
   @Override
+  public boolean isOffHeap() {
+    return pages.frames.direct;
+  }
+
+  @Override
   public boolean holds(int table) {
     synchronized (pages) {
       return !pages.of(table).isEmpty();

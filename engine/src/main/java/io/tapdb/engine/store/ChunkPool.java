@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.engine.store;
+
+import io.tapdb.invariant.Invariant;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * The memory of memtables: numbered chunks of one size, which one {@link Arena} after another uses.
+ *
+ * <p>It grows in slabs. The free chunk with the lowest number is taken first, so that the last
+ * slabs fall idle with the load, and are freed. It has no limit of its own, because a logged write
+ * cannot be refused; {@link StoreRoom} makes new writes wait. Thread-safe.
+ */
+public final class ChunkPool {
+  static final int CHUNK_BYTES = 16 << 10;
+
+  /** A slab is freed when it has been unused for once or twice as long. */
+  static final long IDLE_MILLIS = 10_000;
+
+  /** Outside the heap. It outlives a store, whose successor after a rollback uses it again. */
+  static final ChunkPool DIRECT = new ChunkPool(true);
+
+  /** Large enough for malloc to map it by itself, and so to return it to the system. */
+  private static final int DIRECT_SLAB_BYTES = 2 << 20;
+
+  private static final Invariant ONE_OWNER =
+      new Invariant("a chunk is either free or in exactly one arena");
+
+  private final int chunksPerSlab;
+
+  /** Null where a slab has been freed. */
+  private final List<ByteBuffer> slabs = new ArrayList<>();
+
+  private final BitSet taken = new BitSet();
+
+  /** The slabs that have got a chunk back since the last trim. */
+  private final BitSet recent = new BitSet();
+
+  private boolean direct;
+  private long trimmedMillis;
+  private volatile long bytes;
+
+  ChunkPool(boolean direct) {
+    this.direct = direct;
+    this.chunksPerSlab = direct ? DIRECT_SLAB_BYTES / CHUNK_BYTES : 1;
+  }
+
+  /** The part of this JVM's direct memory that memtables have taken. */
+  public static long directBytes() {
+    return DIRECT.bytes();
+  }
+
+  /** The size of its slabs. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Takes a chunk, which may hold any bytes. */
+  synchronized int take() {
+    int chunk = taken.nextClearBit(0);
+    int slab = chunk / chunksPerSlab;
+    if (slab == slabs.size()) {
+      slabs.add(null);
+    }
+    if (slabs.get(slab) == null) {
+      slabs.set(slab, allocate(chunksPerSlab * CHUNK_BYTES));
+      bytes += slabs.get(slab).capacity();
+    }
+    taken.set(chunk);
+    return chunk;
+  }
+
+  private ByteBuffer allocate(int size) {
+    if (direct) {
+      try {
+        return ByteBuffer.allocateDirect(size);
+      } catch (OutOfMemoryError limitOfDirectMemory) {
+        // each further attempt would cost a full collection
+        direct = false;
+      }
+    }
+    return ByteBuffer.allocate(size);
+  }
+
+  /** The buffer that contains a chunk. */
+  synchronized ByteBuffer slab(int chunk) {
+    return slabs.get(chunk / chunksPerSlab);
+  }
+
+  /** Where a chunk begins in its slab. */
+  int offset(int chunk) {
+    return (chunk & (chunksPerSlab - 1)) * CHUNK_BYTES;
+  }
+
+  synchronized void giveBack(int[] chunks) {
+    for (int chunk : chunks) {
+      if (!taken.get(chunk)) {
+        throw ONE_OWNER.violated("that chunk %d is freed twice", chunk);
+      }
+      taken.clear(chunk);
+      recent.set(chunk / chunksPerSlab);
+    }
+  }
+
+  /** Frees the idle slabs, outside the lock, for which the commit lane would wait. */
+  void trim(long nowMillis) {
+    for (ByteBuffer slab : removeIdle(nowMillis)) {
+      if (slab.isDirect()) {
+        DirectBuffers.free(slab);
+      }
+    }
+  }
+
+  private synchronized List<ByteBuffer> removeIdle(long nowMillis) {
+    List<ByteBuffer> idle = new ArrayList<>();
+    if (Math.abs(nowMillis - trimmedMillis) >= IDLE_MILLIS) {
+      trimmedMillis = nowMillis;
+      taken.stream().forEach(chunk -> recent.set(chunk / chunksPerSlab));
+      for (int slab = 0; slab < slabs.size(); slab++) {
+        if (slabs.get(slab) != null && !recent.get(slab)) {
+          idle.add(slabs.set(slab, null));
+          bytes -= idle.getLast().capacity();
+        }
+      }
+      recent.clear();
+    }
+    return idle;
+  }
+}
