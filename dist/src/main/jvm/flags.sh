@@ -145,8 +145,8 @@ store_flags() {
 # Sets flags for a node; with_memory adds its sizes.
 node_flags() {
   store_flags
-  # objects that survive one collection live until the next flush, so they are copied only once
-  has_collector || flags+=(-XX:+UseParallelGC -XX:MaxTenuringThreshold=0 -XX:InitialTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
+  # requests in flight wait in the survivor spaces, so that only what stays is promoted
+  has_collector || flags+=(-XX:+UseParallelGC -XX:MaxTenuringThreshold=7 -XX:MinHeapDeltaBytes=32m)
   # these versions would double the young generation at each collection of the start, also in a node that stays idle
   has_collector || ((java_version > 25)) || flags+=(-XX:YoungGenerationSizeSupplement=0)
   return 0

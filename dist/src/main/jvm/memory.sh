@@ -111,14 +111,17 @@ with_memory() {
 
 # Adds the sizes of the heap's generations, unless the user's flags choose them or a collector.
 with_generations() {
-  local young=$((heap / 3)) first_young=10 sizes='-XX:(New|MaxNewSize|MaxHeapSize)|-Xmn'
-  if has_collector || [[ ${TAPDB_JAVA_OPTS:-} =~ $sizes || ${_JAVA_OPTIONS:-} == *-Xm* ]] || ((young <= first_young)); then
+  # A heap below 512 MiB has small survivor spaces, or the largest values would find no room in it.
+  local survivor=$((heap >= 512 && heap < 1024 ? 32 : heap / 32))
+  # Eden begins as small as the JVM allows, like one survivor space, since an idle node touches all of it.
+  local young=$((heap / 3)) first_young=$((3 * survivor)) sizes='-XX:(New|MaxNewSize|MaxHeapSize)|-Xmn'
+  if has_collector || [[ ${TAPDB_JAVA_OPTS:-} =~ $sizes || ${_JAVA_OPTIONS:-} == *-Xm* ]] || ((survivor == 0)); then
     flags+=("-Xms$((heap < 64 ? heap : 64))m")
     return
   fi
-  # A pause may have to copy the whole young generation. A heap below 512 MiB keeps the usual third: the largest values
-  # may find no other room there.
-  ((heap >= 512)) && young=$((heap / 8)) && flags+=("-XX:MaxNewSize=${young}m")
+  flags+=("-XX:MaxNewSize=${young}m" -XX:InitialSurvivorRatio=3)
+  # These versions would shrink the survivor spaces before each burst, and promote whatever survives twice.
+  ((${java_version:-0} > 25)) || flags+=(-XX:-UsePSAdaptiveSurvivorSizePolicy)
   # The old generation takes memory only as it fills, but begins at its full size. Otherwise each full collection would
   # return it to the system, and the following pauses would wait for new pages.
   flags+=("-Xms$((heap - young + first_young))m" "-XX:NewSize=${first_young}m")

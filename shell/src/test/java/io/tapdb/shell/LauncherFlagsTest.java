@@ -117,9 +117,9 @@ class LauncherFlagsTest {
     write("cgroup/tapdb.service/memory.high", "2147483648");
     assertThat(flags(LARGE_MACHINE)).contains("-Xmx512m");
     write("cgroup/tapdb.service/memory.high", "805306368");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx274m", "-Xms193m");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx274m", "-Xms207m");
     write("cgroup/tapdb.service/memory.high", "100663296");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx48m", "-Xms42m");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx48m", "-Xms35m");
   }
 
   /** With compact headers, versions 25 and 26 miscompile byte array copies (JDK-8380060). */

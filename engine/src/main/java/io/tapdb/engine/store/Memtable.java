@@ -252,10 +252,10 @@ final class Memtable implements Layer {
     return lastTimestamp;
   }
 
-  /** The estimate, unless the arena is larger by more than its unfilled chunks explain. */
+  /** The estimate, unless the arena has clearly outgrown it. */
   @Override
   public long heapBytes() {
-    return Math.max(estimate, arena.bytes() - 2 * ChunkPool.CHUNK_BYTES);
+    return Math.max(estimate, arena.bytes() / 8 * 7 - 2 * ChunkPool.CHUNK_BYTES);
   }
 
   @Override

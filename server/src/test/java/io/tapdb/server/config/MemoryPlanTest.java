@@ -57,15 +57,15 @@ class MemoryPlanTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1024, '', ''",
-    "2048, '', 64",
-    "16384, '', 288",
-    "1024, -Xmx2g, 256",
-    "2048, -Xmx256m, ''",
+    "1024, '', 149",
+    "2048, '', 170",
+    "16384, '', 768",
+    "1024, -Xmx2g, 682",
+    "2048, -Xmx256m, 85",
     "2048, -XX:NewRatio=1, ''",
     "2048, -XX:+UseG1GC, ''"
   })
-  void theYoungGenerationIsAnEighthOfAHeapThatIsNotTight(int total, String users, String young)
+  void theYoungGenerationIsAThirdOfTheHeapUnlessTheUserDecides(int total, String users, String young)
       throws Exception {
     String flags = run("TAPDB_JAVA_OPTS=" + users + "; " + FLAGS, "--memoryMB=" + total);
     assertThat(flags.replaceAll(".*-XX:MaxNewSize=(\\d+)m.*|.*", "$1")).isEqualTo(young);
