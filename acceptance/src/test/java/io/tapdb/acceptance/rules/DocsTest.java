@@ -54,6 +54,7 @@ class DocsTest {
           "Buffer",
           "JetStream",
           "DolphinDB",
+          "CockroachDB",
           "WordNet",
           "ActiveProcessorCount",
           "MaxDirectMemorySize",
