@@ -150,15 +150,16 @@ public final class FieldCursor {
   public static int sizeOf(byte type, byte[] bytes, int offset) {
     // short enough to be inlined into every walk, and without a jump that depends on the type
     int fixed = FIXED_SIZES[type & 0xff];
-    if (fixed >= 0) {
-      return fixed;
-    }
+    return fixed >= 0 ? fixed : varyingSize(type, bytes, offset);
+  }
+
+  static int varyingSize(byte type, byte[] bytes, int offset) {
     return type == BsonTypes.STRING
         ? 4 + LittleEndian.getInt(bytes, offset)
         : otherSize(type, bytes, offset);
   }
 
-  private static byte fixedSize(byte type) {
+  static byte fixedSize(byte type) {
     return switch (type) {
       case BsonTypes.DOUBLE, BsonTypes.DATE, BsonTypes.INT64, BsonTypes.TIMESTAMP -> 8;
       case BsonTypes.INT32 -> 4;

@@ -4,6 +4,7 @@ package io.tapdb.document.expression;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Metadata;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -92,6 +93,16 @@ public final class Dependencies {
   /** The paths read, none of them below another; empty when {@link #isWhole}. */
   public Set<String> paths() {
     return paths;
+  }
+
+  /** The top-level fields in which the {@link #paths} begin. */
+  public Set<String> fields() {
+    Set<String> fields = new HashSet<>();
+    for (String path : paths) {
+      int dot = path.indexOf('.');
+      fields.add(dot < 0 ? path : path.substring(0, dot));
+    }
+    return fields;
   }
 
   /** Whether the whole value at this path is read. */

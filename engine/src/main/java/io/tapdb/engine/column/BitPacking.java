@@ -52,6 +52,11 @@ final class BitPacking {
     return values;
   }
 
+  static void skip(ByteSource in, int count, long max) {
+    int bits = isGrouped(max) ? Math.ceilDiv(count, GROUP) * groupWidth(max) : count * widthOf(max);
+    in.skip(Math.ceilDiv(bits, Byte.SIZE));
+  }
+
   private static void pack(long[] values, int width, ByteSink out) {
     long word = 0;
     int used = 0;

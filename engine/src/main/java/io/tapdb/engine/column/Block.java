@@ -28,8 +28,14 @@ public final class Block {
   /** Empty if there is one shape. */
   private final long[] shapeOfRow;
 
-  private final long[] times;
-  private final long[] recordIds;
+  private final int size;
+  private final int timesAt;
+  private final int recordIdsAt;
+
+  /** Each is decoded when it is first read, since a scan passes over most blocks. */
+  private long[] times;
+
+  private long[] recordIds;
 
   /** The template of the row that was read last. */
   private RowTemplate template;
@@ -64,10 +70,10 @@ public final class Block {
       seriesEnds[i] += seriesEnds[i - 1];
     }
     seriesNumbers = IntegerCodec.read(in, series.length);
-    int size = (int) seriesEnds[series.length - 1];
+    size = (int) seriesEnds[series.length - 1];
     shapeOfRow = IntegerCodec.read(in, shapes.length > 1 ? size : 0);
-    times = IntegerCodec.read(in, size);
-    recordIds = IntegerCodec.read(in, size);
+    timesAt = IntegerCodec.skip(in, size);
+    recordIdsAt = IntegerCodec.skip(in, size);
     int[][] rows = shapes.length > 1 ? rowsOfColumns() : new int[columns.length][];
     for (int i = 0; i < columns.length; i++) {
       columns[i].place(in.skip(in.nextCount()), rows[i]);
@@ -104,7 +110,7 @@ public final class Block {
   }
 
   public int size() {
-    return times.length;
+    return size;
   }
 
   public int seriesCount() {
@@ -123,10 +129,16 @@ public final class Block {
   }
 
   long time(int row) {
+    if (times == null) {
+      times = IntegerCodec.read(new ByteSource(bytes, timesAt), size);
+    }
     return times[row];
   }
 
   public long recordId(int row) {
+    if (recordIds == null) {
+      recordIds = IntegerCodec.read(new ByteSource(bytes, recordIdsAt), size);
+    }
     return recordIds[row];
   }
 

@@ -4,8 +4,10 @@ package io.tapdb.engine.column;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import java.util.BitSet;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** The rows of a block from one up to another. */
 record BlockSlice(Block block, byte[] series, int from, int to) implements Slice {
@@ -89,10 +91,29 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
 
   @Override
   public boolean mayHave(String path, Value low, Value high) {
-    return mayHave(Column.ROOT, path, low, high);
+    return mayHave(Column.ROOT, path, column -> column.mayHave(low, high));
   }
 
-  private boolean mayHave(int parent, String path, Value low, Value high) {
+  @Override
+  public BitSet rowsThatMayHave(String path, Value low, Value high) {
+    BitSet rows = new BitSet(size());
+    Predicate<Column> marking =
+        column -> {
+          if (column.mayHave(low, high)) {
+            column.mark(low, high, from, to, rows);
+          }
+          return false;
+        };
+    if (mayHave(Column.ROOT, path, marking)) {
+      rows.set(0, size());
+    }
+    return rows;
+  }
+
+  /**
+   * Whether a column at the path passes a test, or the path leads into values that have no columns.
+   */
+  private boolean mayHave(int parent, String path, Predicate<Column> test) {
     int dot = path.indexOf('.');
     String name = dot < 0 ? path : path.substring(0, dot);
     for (int number = parent + 1; number < block.columnCount(); number++) {
@@ -103,10 +124,10 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
                 case Column.WHOLE, BsonTypes.ARRAY -> true;
                 case BsonTypes.DOCUMENT ->
                     dot < 0
-                        ? column.mayHave(low, high)
+                        ? test.test(column)
                         : column.layout != Layout.NESTED
-                            || mayHave(number, path.substring(dot + 1), low, high);
-                default -> dot < 0 && column.mayHave(low, high);
+                            || mayHave(number, path.substring(dot + 1), test);
+                default -> dot < 0 && test.test(column);
               };
       if (may) {
         return true;

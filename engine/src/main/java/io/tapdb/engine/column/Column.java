@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /** One column of a {@link Block}; its values are decoded when the first is asked for. */
 final class Column {
@@ -130,6 +131,10 @@ final class Column {
 
   /** Whether some rows, all of which have a value, have the same one. */
   boolean isConstant(int fromRow, int toRow) {
+    // a dictionary begins with its size
+    if (layout == Layout.BYTES && new ByteSource(block.bytes(), valuesAt).nextCount() == 1) {
+      return true;
+    }
     int first = indexOf(fromRow);
     int last = first + toRow - fromRow - 1;
     for (long[] part : parts()) {
@@ -152,6 +157,36 @@ final class Column {
         || type == BsonTypes.TIMESTAMP
         || ((above > 0 || Layout.magnitude(low) <= bound(1))
             && (below > 0 || Layout.magnitude(high) >= bound(0)));
+  }
+
+  /**
+   * Marks the rows whose values may be in a range for which {@link #mayHave} holds.
+   *
+   * @param marks has bit 0 for the first of the rows
+   */
+  void mark(Value low, Value high, int fromRow, int toRow, BitSet marks) {
+    int rank = BsonTypes.rank(type);
+    if (!layout.hasBounds()
+        || type == BsonTypes.TIMESTAMP
+        || rank != BsonTypes.rank(low.type())
+        || rank != BsonTypes.rank(high.type())) {
+      marks.set(0, toRow - fromRow);
+      return;
+    }
+    float least = Layout.magnitude(low);
+    float most = Layout.magnitude(high);
+    long[] values = parts()[0];
+    for (int i = valuesBefore(fromRow), end = valuesBefore(toRow); i < end; i++) {
+      float magnitude = layout.magnitude(values[i]);
+      if (magnitude >= least && magnitude <= most) {
+        marks.set((rows == null ? i : rows[i]) - fromRow);
+      }
+    }
+  }
+
+  private int valuesBefore(int row) {
+    int index = indexOf(row);
+    return index < 0 ? -index - 1 : index;
   }
 
   private float bound(int which) {

@@ -157,6 +157,19 @@ final class Frame {
     return steps;
   }
 
+  /** Passes over so many values. */
+  static void skip(ByteSource in, int count) {
+    int exceptions = in.nextCount();
+    in.nextSigned();
+    long most = in.nextUnsigned();
+    if (most != 0) {
+      in.nextUnsigned();
+      BitPacking.skip(in, count, most);
+    }
+    IntegerCodec.skip(in, exceptions);
+    IntegerCodec.skip(in, exceptions);
+  }
+
   /** Fills the array from an index to its end. */
   static void read(ByteSource in, long[] values, int from) {
     int exceptions = in.nextCount();

@@ -69,6 +69,32 @@ final class IntegerCodec {
     return true;
   }
 
+  /** Passes over what {@link #read} would decode, and returns where that begins. */
+  static int skip(ByteSource in, int count) {
+    int start = in.skip(0);
+    if (count == 0) {
+      return start;
+    }
+    byte method = in.nextByte();
+    switch (method) {
+      case FRAME -> Frame.skip(in, count);
+      case DIFFERENCES -> {
+        in.nextSigned();
+        Frame.skip(in, count - 1);
+      }
+      case DICTIONARY -> {
+        skip(in, in.nextCount());
+        skip(in, count);
+      }
+      default -> throw unknown(method);
+    }
+    return start;
+  }
+
+  private static IllegalStateException unknown(byte method) {
+    return new IllegalStateException("a column has the unknown encoding " + method);
+  }
+
   static long[] read(ByteSource in, int count) {
     long[] values = new long[count];
     if (count == 0) {
@@ -91,7 +117,7 @@ final class IntegerCodec {
           values[i] = distinct[(int) codes[i]];
         }
       }
-      default -> throw new IllegalStateException("a column has the unknown encoding " + method);
+      default -> throw unknown(method);
     }
     return values;
   }

@@ -3,6 +3,7 @@ package io.tapdb.engine.column;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import java.util.BitSet;
 import java.util.function.IntFunction;
 
 /** One measurement as a document. */
@@ -45,6 +46,11 @@ record RowSlice(byte[] series, byte[] key, Doc whole) implements Slice {
   @Override
   public boolean mayHave(String path, Value low, Value high) {
     return true;
+  }
+
+  @Override
+  public BitSet rowsThatMayHave(String path, Value low, Value high) {
+    return BitSet.valueOf(new long[] {1});
   }
 
   @Override

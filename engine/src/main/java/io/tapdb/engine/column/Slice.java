@@ -4,6 +4,7 @@ package io.tapdb.engine.column;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.IntFunction;
 
 /**
@@ -47,6 +48,9 @@ public sealed interface Slice permits BlockSlice, RowSlice {
 
   /** False if no row has a number, a date or an ObjectId in a closed range at that dotted path. */
   boolean mayHave(String path, Value low, Value high);
+
+  /** The rows that may have such a value, in a new set. This decodes the columns of the path. */
+  BitSet rowsThatMayHave(String path, Value low, Value high);
 
   /** About the size of its documents. */
   long documentBytes();

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -12,18 +13,29 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads every document of a collection in natural order and returns those that match.
  *
  * @param filter null accepts everything
  * @param tailing whether it follows a capped collection, and must not pass over a document silently
+ * @param fields the top-level fields that its documents must have; null for all
  */
 public record CollectionScan(
-    CollectionEntry collection, Filter filter, boolean backward, boolean tailing)
+    CollectionEntry collection,
+    Filter filter,
+    boolean backward,
+    boolean tailing,
+    Set<String> fields)
     implements PlanNode {
   public CollectionScan(CollectionEntry collection, Filter filter, boolean backward) {
-    this(collection, filter, backward, false);
+    this(collection, filter, backward, false, null);
+  }
+
+  /** The same scan for a reader that needs only so much of each document. */
+  public CollectionScan returning(Dependencies needed) {
+    return new CollectionScan(collection, filter, backward, tailing, RecordReader.fieldsOf(needed));
   }
 
   @Override
@@ -47,7 +59,9 @@ public record CollectionScan(
   @Override
   public PlanNode counting() {
     // the filter of a clustered collection bounds its scan
-    return collection.isClustered() ? this : new CollectionScan(collection, null, backward);
+    return collection.isClustered()
+        ? this
+        : new CollectionScan(collection, null, backward, false, Set.of());
   }
 
   @Override
@@ -60,7 +74,9 @@ public record CollectionScan(
   private static final class Scan extends Stage {
     private final CollectionScan node;
     private final ScanContext context;
+    private final Set<String> tested;
     private EntryCursor cursor;
+    private RecordReader reader;
     private int number;
     private long last;
 
@@ -68,6 +84,8 @@ public record CollectionScan(
       super(node, List.of());
       this.node = node;
       this.context = context;
+      this.tested =
+          node.filter == null ? null : RecordReader.fieldsOf(Filters.dependencies(node.filter));
     }
 
     @Override
@@ -86,8 +104,8 @@ public record CollectionScan(
         }
         last = next;
         stats.docsExamined++;
-        Doc document = new Doc(cursor.value());
-        if (node.filter == null || node.filter.matches(document)) {
+        Doc document = reader.match(cursor);
+        if (document != null) {
           row.recordId = last;
           row.document = document;
           row.key = null;
@@ -120,12 +138,15 @@ public record CollectionScan(
       }
       number = context.number();
       cursor = context.scan(node.collection.recordTable(), left, node.backward);
+      cursor.deferValues();
+      reader = new RecordReader(node.filter, tested, node.fields, context.operation().meter());
     }
 
     private void closeCursor() {
       if (cursor != null) {
         context.close(cursor);
         cursor = null;
+        reader = null;
       }
     }
 

@@ -9,6 +9,7 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.engine.column.Slice;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -33,6 +34,23 @@ public record SeriesFilter(
   /** Whether a scan can seek over a part of the collection. */
   public boolean isBounded() {
     return bounds.metas() != null || bounds.limitsTime() || !ofSeries.isEmpty();
+  }
+
+  /** The rows of a slice that the spans leave to be tested; null for all. */
+  BitSet candidates(Slice slice, WorkMeter meter) {
+    if (slice.size() == 1) {
+      return null;
+    }
+    BitSet left = null;
+    for (Span span : spans) {
+      meter.count(slice.searchWork() + slice.size());
+      BitSet rows = slice.rowsThatMayHave(span.path().text(), span.low(), span.high());
+      if (left != null) {
+        rows.and(left);
+      }
+      left = rows;
+    }
+    return left;
   }
 
   boolean mayMatch(Slice slice, WorkMeter meter) {

@@ -2,13 +2,11 @@
 package io.tapdb.engine.plan;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.column.Fields;
-import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -42,12 +40,7 @@ public record SeriesScan(SeriesFilter filter, Fields fields, Order order, IndexE
 
   /** The columns that hold these paths. */
   public static Fields fieldsOf(Dependencies needed) {
-    if (needed.isWhole()) {
-      return Fields.ALL;
-    }
-    Set<String> names = new HashSet<>();
-    needed.paths().forEach(path -> names.add(FieldPath.of(path).first()));
-    return Fields.of(names);
+    return needed.isWhole() ? Fields.ALL : Fields.of(needed.fields());
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.column.Fields;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /** A running {@link SeriesScan}, which returns its measurements one by one or in batches. */
@@ -29,6 +30,9 @@ public final class SeriesStage extends Stage {
 
   private int at;
   private int left;
+
+  /** The rows of its slice that may match; null for all. */
+  private BitSet candidates;
 
   /** Whether the next row is known to match; a random filter must not be asked twice. */
   private boolean matched;
@@ -118,6 +122,10 @@ public final class SeriesStage extends Stage {
     if (part.sameMeta() && filter.ofRow() == Always.TRUE) {
       return true;
     }
+    if (candidates != null && !candidates.get(at)) {
+      pass(1);
+      return false;
+    }
     Doc document = part.slice().document(at, tested);
     if ((part.sameMeta() || filter.ofMeta().matches(document))
         && filter.ofRow().matches(document)) {
@@ -191,6 +199,7 @@ public final class SeriesStage extends Stage {
     if (!ended) {
       at = backward ? part.to() - 1 : part.from();
       left = part.to() - part.from();
+      candidates = scan.filter().candidates(part.slice(), context.operation().meter());
     }
     return !ended;
   }

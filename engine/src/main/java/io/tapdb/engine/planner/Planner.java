@@ -321,7 +321,8 @@ public final class Planner {
     Filter filter = conditions.isEmpty() ? null : Filters.and(conditions);
     return new Access(
         NATURAL,
-        new CollectionScan(collection, filter, backward, options.tailable()),
+        new CollectionScan(collection, filter, backward, options.tailable(), null)
+            .returning(spec.needed()),
         spec.sort() == null);
   }
 

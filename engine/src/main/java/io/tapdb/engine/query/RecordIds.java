@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.expression.Dependencies;
 import io.tapdb.engine.plan.CollectionScan;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Row;
@@ -41,11 +42,14 @@ public final class RecordIds implements AutoCloseable {
 
   static RecordIds of(PlanNode plan, ParsedQuery query, ScanContext context, long lastRecordId) {
     RecordIds ids = new RecordIds(query, context, lastRecordId);
-    if (plan instanceof CollectionScan) {
-      ids.scan = plan.open(context);
+    if (plan instanceof CollectionScan all) {
+      ids.scan = all.returning(new Dependencies()).open(context);
     } else if (!ids.collect(plan)) {
       context.endWatch();
-      ids.scan = new CollectionScan(context.collection(), query.filter(), false).open(context);
+      ids.scan =
+          new CollectionScan(context.collection(), query.filter(), false)
+              .returning(new Dependencies())
+              .open(context);
       ids.count = 0;
     }
     return ids;

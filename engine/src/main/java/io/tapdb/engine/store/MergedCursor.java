@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.document.bson.ByteRanges;
 import java.util.Arrays;
 import java.util.List;
 
@@ -21,6 +22,8 @@ final class MergedCursor implements EntryCursor {
   private Runnable whileSkipping = () -> {};
   private int current = -1;
   private byte[] value;
+  private boolean defers;
+  private ByteRanges deferred;
 
   /**
    * Merges the layers.
@@ -56,8 +59,9 @@ final class MergedCursor implements EntryCursor {
   public boolean next() {
     for (int skipped = 1; ; skipped++) {
       advance();
-      value = current < 0 ? null : layers[current].value();
-      if (current < 0 || keepRemoved || value != null) {
+      deferred = defers && current == layers.length - 1 ? layers[current].deferred() : null;
+      value = current < 0 || deferred != null ? null : layers[current].value();
+      if (current < 0 || keepRemoved || value != null || deferred != null) {
         return current >= 0;
       }
       if (skipped % LONG_RUN == 0) {
@@ -97,7 +101,18 @@ final class MergedCursor implements EntryCursor {
 
   @Override
   public byte[] value() {
-    return value;
+    return deferred == null ? value : layers[current].value();
+  }
+
+  @Override
+  public void deferValues() {
+    defers = true;
+    layers[layers.length - 1].deferValues();
+  }
+
+  @Override
+  public ByteRanges deferred() {
+    return deferred;
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.document.bson.ByteRanges;
 import java.util.function.BinaryOperator;
 
 /** A cursor over records of layers that gives whole records where those have patches. */
@@ -41,6 +42,16 @@ final class PatchedRecords implements EntryCursor {
       whole = RecordPatch.isPatch(table, value) ? complete.apply(records.key(), value) : value;
     }
     return whole;
+  }
+
+  @Override
+  public void deferValues() {
+    records.deferValues();
+  }
+
+  @Override
+  public ByteRanges deferred() {
+    return records.deferred();
   }
 
   @Override

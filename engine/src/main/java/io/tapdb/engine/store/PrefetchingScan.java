@@ -2,6 +2,7 @@
 package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.document.bson.ByteRanges;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -92,7 +93,8 @@ public final class PrefetchingScan implements EntryCursor {
       return false;
     }
     key = reached == null ? key : reached.entries.remove();
-    value = reached == null ? own.value() : reached.entries.remove();
+    value =
+        reached != null ? reached.entries.remove() : own.deferred() == null ? own.value() : null;
     return true;
   }
 
@@ -134,7 +136,17 @@ public final class PrefetchingScan implements EntryCursor {
 
   @Override
   public byte[] value() {
-    return value;
+    return value == null ? own.value() : value;
+  }
+
+  @Override
+  public void deferValues() {
+    own.deferValues();
+  }
+
+  @Override
+  public ByteRanges deferred() {
+    return value == null ? own.deferred() : null;
   }
 
   @Override

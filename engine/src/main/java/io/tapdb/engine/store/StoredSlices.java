@@ -12,6 +12,10 @@ final class StoredSlices implements AutoCloseable {
   private final SeriesTable table;
   private final boolean reverse;
   private final EntryCursor blocks;
+
+  /** Finds the blocks to which a reverse scan jumps; opened at the first jump. */
+  private EntryCursor upwards;
+
   private KeyRange range;
   private Runnable whileSkipping = () -> {};
   private Block block;
@@ -76,11 +80,13 @@ final class StoredSlices implements AutoCloseable {
     if (range.high() == null || block.slice(0).rowsBefore(range.high()) > 0) {
       return true;
     }
-    try (EntryCursor upwards = table.blocks(range.high(), false)) {
+    if (upwards == null) {
+      upwards = table.blocks(range.low(), false);
       upwards.whileSkipping(whileSkipping);
-      if (upwards.next() && !Arrays.equals(SeriesTable.fence(upwards.key()), fence)) {
-        blocks.seek(SeriesTable.blockKeyAfter(SeriesTable.fence(upwards.key())));
-      }
+    }
+    upwards.seek(SeriesTable.blockKeyAfter(range.high()));
+    if (upwards.next() && !Arrays.equals(SeriesTable.fence(upwards.key()), fence)) {
+      blocks.seek(SeriesTable.blockKeyAfter(SeriesTable.fence(upwards.key())));
     }
     left = 0;
     return true;
@@ -110,5 +116,8 @@ final class StoredSlices implements AutoCloseable {
   @Override
   public void close() {
     blocks.close();
+    if (upwards != null) {
+      upwards.close();
+    }
   }
 }

@@ -114,12 +114,12 @@ final class Frames {
   }
 
   /** Copies bytes from a position in a sequence of frames. */
-  void read(int[] frames, int position, byte[] into, int length) {
+  void read(int[] frames, int position, byte[] into, int at, int length) {
     for (int done = 0, part; done < length; done += part) {
       int frame = frames[(position + done) / BYTES];
       int inFrame = (position + done) % BYTES;
       part = Math.min(length - done, BYTES - inFrame);
-      slab(frame).get(offset(frame) + inFrame, into, done, part);
+      slab(frame).get(offset(frame) + inFrame, into, at + done, part);
     }
   }
 

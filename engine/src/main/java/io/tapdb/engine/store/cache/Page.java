@@ -155,7 +155,7 @@ final class Page {
   /** A copy of a stretch of its values, or {@link #GONE}. */
   byte[] value(Frames memory, int from, int to) {
     byte[] value = from == to ? Keys.LEAST : new byte[to - from];
-    memory.read(frames, valuesAt() + from, value, value.length);
+    memory.read(frames, valuesAt() + from, value, 0, value.length);
     return isIntact() ? value : GONE;
   }
 

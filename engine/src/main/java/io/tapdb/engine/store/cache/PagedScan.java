@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.cache;
 
+import io.tapdb.document.bson.ByteRanges;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.RecordCache.Source;
@@ -12,7 +13,7 @@ import io.tapdb.engine.store.cache.CachePolicy.Action;
  * A scan of the stable store that goes through its range in parts. A part is a page, whose keys it
  * copies, or a gap between pages, which it reads from the store. It pins no page: the keys and each
  * value are optimistic reads (see {@link Page}), and after an eviction it resumes at the key that
- * it has reached.
+ * it has reached. A deferred value whose page has been evicted is read from the store.
  */
 final class PagedScan implements EntryCursor {
   private final PageCache cache;
@@ -58,7 +59,12 @@ final class PagedScan implements EntryCursor {
   private int pagesRead;
   private int gapsMet;
   private byte[] key;
+
+  /** Null while it is deferred. */
   private byte[] value;
+
+  /** Null unless it defers values. */
+  private OnPage onPage;
 
   PagedScan(PageCache cache, Source source, int table, KeyRange range, boolean reverse, long upTo) {
     this.cache = cache;
@@ -100,6 +106,12 @@ final class PagedScan implements EntryCursor {
     }
     int at = reverse ? --to : from++;
     key = run.key(at);
+    if (onPage != null && withValues != null && !withValues.isEvicted()) {
+      onPage.start = run.valueBytes(at);
+      onPage.end = run.valueBytes(at + 1);
+      value = null;
+      return true;
+    }
     value = withValues == null ? run.value(at) : run.valueIn(withValues, cache.pages.frames, at);
     if (value == Page.GONE) {
       copied = null;
@@ -213,7 +225,20 @@ final class PagedScan implements EntryCursor {
 
   @Override
   public byte[] value() {
+    if (value == null && onPage != null) {
+      value = onPage.whole();
+    }
     return value;
+  }
+
+  @Override
+  public void deferValues() {
+    onPage = new OnPage();
+  }
+
+  @Override
+  public ByteRanges deferred() {
+    return value == null ? onPage : null;
   }
 
   @Override
@@ -233,6 +258,30 @@ final class PagedScan implements EntryCursor {
     if (stored != null) {
       stored.close();
       stored = null;
+    }
+  }
+
+  /** The present value, as a stretch of the values of {@link #withValues}. */
+  private final class OnPage implements ByteRanges {
+    private int start;
+    private int end;
+
+    @Override
+    public int length() {
+      return end - start;
+    }
+
+    @Override
+    public boolean copy(int first, int last, byte[] into) {
+      cache.pages.frames.read(
+          withValues.frames, withValues.valuesAt() + start + first, into, first, last - first);
+      return withValues.isIntact();
+    }
+
+    /** Page and store differ only in keys that the snapshot's layers hide. */
+    byte[] whole() {
+      byte[] copy = withValues.value(cache.pages.frames, start, end);
+      return copy == Page.GONE ? source.read(table, key) : copy;
     }
   }
 }

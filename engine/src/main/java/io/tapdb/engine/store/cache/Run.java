@@ -136,7 +136,7 @@ final class Run {
   boolean read(Page page, Frames memory) {
     readKeys(page, memory);
     reserve(count, page.keyBytes, page.valueBytes);
-    memory.read(page.frames, page.valuesAt(), values, page.valueBytes);
+    memory.read(page.frames, page.valuesAt(), values, 0, page.valueBytes);
     return page.isIntact();
   }
 
@@ -151,7 +151,7 @@ final class Run {
       keyAt[i + 1] = slot >>> Page.VALUE_BITS;
       valueAt[i + 1] = slot & Page.MAX_VALUE_BYTES;
     }
-    memory.read(page.frames, count * Page.SLOT_BYTES, keys, page.keyBytes);
+    memory.read(page.frames, count * Page.SLOT_BYTES, keys, 0, page.keyBytes);
     return page.isIntact();
   }
 
