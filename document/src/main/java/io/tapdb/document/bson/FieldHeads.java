@@ -33,6 +33,12 @@ final class FieldHeads {
     /** The bit of its name among the wanted ones, or 0. */
     final long bit;
 
+    /**
+     * The length of a field that is quickly skipped, without a size that its value states; 0 for
+     * other fields.
+     */
+    final int stride;
+
     /** The head that followed it last time. */
     Head successor = this;
 
@@ -49,10 +55,20 @@ final class FieldHeads {
       this.valueSize = FieldCursor.fixedSize(type);
       this.bit = bit;
       this.bytes = length > 2 * Long.BYTES ? Arrays.copyOfRange(document, at, at + length) : null;
+      this.stride = bit == 0 && bytes == null ? strideOf(type, length) : 0;
       this.firstMask = mask(length);
       this.secondMask = mask(length - Long.BYTES);
       this.first = LittleEndian.getLong(document, at) & firstMask;
       this.second = LittleEndian.getLong(document, at + Long.BYTES) & secondMask;
+    }
+
+    private static int strideOf(byte type, int length) {
+      int fixed = FieldCursor.fixedSize(type);
+      return switch (type) {
+        case BsonTypes.STRING -> length + Integer.BYTES;
+        case BsonTypes.DOCUMENT, BsonTypes.ARRAY -> length;
+        default -> fixed < 0 ? 0 : length + fixed;
+      };
     }
 
     /** One that no field has, to precede the first. */
@@ -60,9 +76,13 @@ final class FieldHeads {
       return new Head(new byte[2 * Long.BYTES], 0, 1, 0);
     }
 
-    boolean isAt(byte[] document, int at) {
+    boolean beginsAt(byte[] document, int at) {
       return (LittleEndian.getLong(document, at) & firstMask) == first
-          && (LittleEndian.getLong(document, at + Long.BYTES) & secondMask) == second
+          && (LittleEndian.getLong(document, at + Long.BYTES) & secondMask) == second;
+    }
+
+    boolean isAt(byte[] document, int at) {
+      return beginsAt(document, at)
           && (bytes == null || Arrays.equals(bytes, 0, length, document, at, at + length));
     }
   }

@@ -21,6 +21,9 @@ public final class FieldPicker {
 
   private static final int MAX_READ_AHEAD = 4096;
 
+  /** What is read of a field that is skipped: two words of its head, and a size. */
+  private static final int SKIP_BYTES = 2 * Long.BYTES + Integer.BYTES;
+
   private final FieldHeads heads;
   private final Head start = Head.start();
 
@@ -36,6 +39,9 @@ public final class FieldPicker {
   private int filled;
 
   private int walked;
+
+  /** The head of the field that the walk has passed last. */
+  private Head last;
 
   /** Where each picked field begins and ends. */
   private int[] picked = new int[8];
@@ -84,7 +90,8 @@ public final class FieldPicker {
     int offsets = 0;
     long found = 0;
     int at = Integer.BYTES;
-    for (Head last = start; at < length - 1; ) {
+    last = start;
+    while (at < length - 1) {
       Head head = last.successor;
       if (!has(document, at, at + head.length + Integer.BYTES)) {
         return -1;
@@ -111,9 +118,27 @@ public final class FieldPicker {
           break;
         }
       }
+      at = skipPredicted(at, Math.min(length - 1, filled - SKIP_BYTES));
     }
     walked = at;
     return offsets;
+  }
+
+  /** Most fields are passed in this loop, which makes no call and so stays in registers. */
+  private int skipPredicted(int from, int limit) {
+    byte[] bytes = buffer;
+    Head passed = last;
+    int at = from;
+    while (at < limit) {
+      Head head = passed.successor;
+      if (head.stride == 0 || !head.beginsAt(bytes, at)) {
+        break;
+      }
+      at += head.stride + (head.valueSize < 0 ? LittleEndian.getInt(bytes, at + head.length) : 0);
+      passed = head;
+    }
+    last = passed;
+    return at;
   }
 
   private Head lookUp(ByteRanges document, int at) {

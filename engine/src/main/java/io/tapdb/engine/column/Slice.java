@@ -64,7 +64,7 @@ public sealed interface Slice permits BlockSlice, RowSlice {
     int order =
         Arrays.compareUnsigned(
             series, 0, series.length, bound, 0, Math.min(series.length, bound.length));
-    if (order != 0) {
+    if (order != 0 || bound.length == series.length) {
       return order < 0 ? size() : 0;
     }
     int low = 0;

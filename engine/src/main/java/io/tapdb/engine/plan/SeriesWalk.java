@@ -69,6 +69,11 @@ final class SeriesWalk implements SeriesParts {
     while (step()) {
       Slice slice = last;
       stats.keysExamined++;
+      boolean mayMatch = filter.mayMatch(slice, context.operation().meter());
+      // conditions on the meta or the time may let the walk seek past further slices
+      if (!mayMatch && filter.ofMeta() == Always.TRUE && !bounds.limitsTime()) {
+        continue;
+      }
       boolean sameMeta = meta == null || slice.isConstant(meta);
       if (sameMeta && !admitsMeta(slice)) {
         continue;
@@ -77,7 +82,7 @@ final class SeriesWalk implements SeriesParts {
           bounds.limitsTime()
               ? inTime(slice, sameMeta)
               : new Part(slice, 0, slice.size(), sameMeta);
-      if (part != null && filter.mayMatch(slice, context.operation().meter())) {
+      if (part != null && mayMatch) {
         return part;
       }
     }

@@ -67,7 +67,7 @@ final class StoredSlices implements AutoCloseable {
         return false;
       }
     }
-    read();
+    read(blocks);
     return true;
   }
 
@@ -76,7 +76,7 @@ final class StoredSlices implements AutoCloseable {
     if (!step()) {
       return false;
     }
-    read();
+    read(blocks);
     if (range.high() == null || block.slice(0).rowsBefore(range.high()) > 0) {
       return true;
     }
@@ -85,10 +85,10 @@ final class StoredSlices implements AutoCloseable {
       upwards.whileSkipping(whileSkipping);
     }
     upwards.seek(SeriesTable.blockKeyAfter(range.high()));
-    if (upwards.next() && !Arrays.equals(SeriesTable.fence(upwards.key()), fence)) {
-      blocks.seek(SeriesTable.blockKeyAfter(SeriesTable.fence(upwards.key())));
+    if (upwards.next()) {
+      read(upwards);
+      blocks.seek(upwards.key());
     }
-    left = 0;
     return true;
   }
 
@@ -98,8 +98,8 @@ final class StoredSlices implements AutoCloseable {
     return found;
   }
 
-  private void read() {
-    block = new Block(blocks.value());
+  private void read(EntryCursor from) {
+    block = new Block(from.value());
     left = block.seriesCount();
   }
 

@@ -76,7 +76,7 @@ class BlockTest {
       assertThat(slice.document(row, Fields.of(Set.of(name))).get(name).sameBytes(value)).isTrue();
       assertThat(name.contains(".") || slice.mayHave(name, value, value)).isTrue();
       assertThat(name.contains(".") || slice.rowsThatMayHave(name, value, value).get(row)).isTrue();
-if (slice.isConstant(name)) {
+      if (slice.isConstant(name)) {
         assertThat(documents).allMatch(each -> each.get(name).sameBytes(value));
       }
     }
@@ -99,7 +99,7 @@ if (slice.isConstant(name)) {
     assertThat(slice.mayHave("a.b", Value.MIN_KEY, Value.of(9L))).isFalse();
     assertThat(slice.mayHave("a.b", Value.date(0), Value.date(99))).isFalse();
     assertThat(slice.rowsThatMayHave("a.b", Value.of(11), Value.of(30))).hasToString("{1, 2}");
-assertThat(slice.mayHave("z", Value.MIN_KEY, Value.MAX_KEY)).isFalse();
+    assertThat(slice.mayHave("z", Value.MIN_KEY, Value.MAX_KEY)).isFalse();
   }
 
   @Test

@@ -28,8 +28,10 @@ class CodecsTest {
           DoubleCodec.write(values, values.length, out);
           ByteSource in = new ByteSource(out.toByteArray(), 0);
           assertThat(IntegerCodec.read(in, values.length)).isEqualTo(values);
-          ByteSource skipping = new ByteSource(in.bytes(), 0); IntegerCodec.skip(skipping, values.length); assertThat(skipping.skip(0)).isEqualTo(in.skip(0));
-assertThat(DoubleCodec.read(in, values.length)).isEqualTo(values);
+          ByteSource skipping = new ByteSource(in.bytes(), 0);
+          IntegerCodec.skip(skipping, values.length);
+          assertThat(skipping.skip(0)).isEqualTo(in.skip(0));
+          assertThat(DoubleCodec.read(in, values.length)).isEqualTo(values);
           assertThat(in.skip(0)).isEqualTo(out.size());
         });
   }

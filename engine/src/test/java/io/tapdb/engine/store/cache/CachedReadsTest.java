@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.cache;
 
-import io.tapdb.document.bson.ByteRanges;
 import static io.tapdb.engine.store.cache.CacheScene.IDS;
 import static io.tapdb.engine.store.cache.CacheScene.INDEX;
 import static io.tapdb.engine.store.cache.CacheScene.RECORDS;
 import static io.tapdb.engine.store.cache.CacheScene.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.ByteRanges;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.store.KeyRange;
@@ -107,20 +107,23 @@ class CachedReadsTest {
   }
 
   /** Now and then the page is evicted between the step and the copy. */
-private static void copyRange(PageCache cache, ByteRanges value, byte[] expected, RandomGenerator random) {
-boolean evicts = random.nextInt(300) == 0;
-if (evicts) { cache.clear(); }
-int to = random.nextInt(expected.length + 1);
-int from = random.nextInt(to + 1);
-byte[] copy = Arrays.copyOf(expected, value.length());
-Arrays.fill(copy, from, to, (byte) 0);
-if (value.copy(from, to, copy)) {
-assertThat(evicts).isFalse();
-requireSame(copy, expected);
-}
-}
+  private static void copyRange(
+      PageCache cache, ByteRanges value, byte[] expected, RandomGenerator random) {
+    boolean evicts = random.nextInt(300) == 0;
+    if (evicts) {
+      cache.clear();
+    }
+    int to = random.nextInt(expected.length + 1);
+    int from = random.nextInt(to + 1);
+    byte[] copy = Arrays.copyOf(expected, value.length());
+    Arrays.fill(copy, from, to, (byte) 0);
+    if (value.copy(from, to, copy)) {
+      assertThat(evicts).isFalse();
+      requireSame(copy, expected);
+    }
+  }
 
-/** Steps, seeks in both directions, loses its page, and perhaps stops early. */
+  /** Steps, seeks in both directions, loses its page, and perhaps stops early. */
   private static void scan(PageCache cache, Open open, RandomGenerator random) {
     int table = open.table();
     int least = random.nextInt(4) == 0 ? 0 : random.nextInt(KEYS);
@@ -134,8 +137,10 @@ requireSame(copy, expected);
     int low = least;
     int high = end;
     try (EntryCursor cursor = open.snapshot().scanAndCache(table, range, reverse)) {
-      if (random.nextBoolean()) { cursor.deferValues(); }
-for (int step = 0; step < steps; step++) {
+      if (random.nextBoolean()) {
+        cursor.deferValues();
+      }
+      for (int step = 0; step < steps; step++) {
         if (random.nextInt(500) == 0) {
           cache.clear();
         }
@@ -146,8 +151,10 @@ for (int step = 0; step < steps; step++) {
           return;
         }
         requireSame(cursor.key(), key(table, next.getKey()));
-        if (cursor.deferred() != null) { copyRange(cache, cursor.deferred(), next.getValue(), random); }
-requireSame(cursor.value(), next.getValue());
+        if (cursor.deferred() != null) {
+          copyRange(cache, cursor.deferred(), next.getValue(), random);
+        }
+        requireSame(cursor.value(), next.getValue());
         int jump = random.nextInt(seekEvery) == 0 ? random.nextInt(-10, 200) : 0;
         if (reverse) {
           high = Math.clamp(next.getKey() - (long) jump, least, end);
