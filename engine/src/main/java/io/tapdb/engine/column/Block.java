@@ -23,7 +23,7 @@ public final class Block {
   private final int[][] shapes;
   private final byte[][] series;
   private final long[] seriesEnds;
-  private final long[] seriesNumbers;
+  private final int seriesNumbersAt;
 
   /** Empty if there is one shape. */
   private final long[] shapeOfRow;
@@ -36,6 +36,7 @@ public final class Block {
   private long[] times;
 
   private long[] recordIds;
+  private long[] seriesNumbers;
 
   /** The template of the row that was read last. */
   private RowTemplate template;
@@ -69,7 +70,7 @@ public final class Block {
     for (int i = 1; i < series.length; i++) {
       seriesEnds[i] += seriesEnds[i - 1];
     }
-    seriesNumbers = IntegerCodec.read(in, series.length);
+    seriesNumbersAt = IntegerCodec.skip(in, series.length);
     size = (int) seriesEnds[series.length - 1];
     shapeOfRow = IntegerCodec.read(in, shapes.length > 1 ? size : 0);
     timesAt = IntegerCodec.skip(in, size);
@@ -125,6 +126,9 @@ public final class Block {
 
   /** The number by which a {@link LocatorPage} refers to one of its series. */
   long seriesNumber(int index) {
+    if (seriesNumbers == null) {
+      seriesNumbers = IntegerCodec.read(new ByteSource(bytes, seriesNumbersAt), series.length);
+    }
     return seriesNumbers[index];
   }
 

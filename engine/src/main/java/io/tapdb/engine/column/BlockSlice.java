@@ -61,7 +61,7 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
   }
 
   private static boolean holds(Column column, int parent, String name) {
-    return column.parent == parent && (column.type == Column.WHOLE || column.name().equals(name));
+    return column.parent == parent && (column.type == Column.WHOLE || column.isNamed(name));
   }
 
   @Override
@@ -165,6 +165,9 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
 
   @Override
   public Slice part(int first, int end) {
+    if (first == 0 && end == size()) {
+      return this;
+    }
     return first < end ? new BlockSlice(block, series, from + first, from + end) : null;
   }
 }

@@ -66,6 +66,13 @@ final class Column {
     return name;
   }
 
+  /** Whether it has that name; most other names are told apart without decoding its own. */
+  boolean isNamed(String other) {
+    boolean differs =
+        !other.isEmpty() && other.charAt(0) < 128 && other.charAt(0) != block.bytes()[headAt + 1];
+    return !differs && name().equals(other);
+  }
+
   boolean isInEveryRow() {
     return rows == null;
   }

@@ -94,7 +94,9 @@ final class StoredSlices implements AutoCloseable {
 
   private boolean step() {
     boolean found = blocks.next();
-    fence = found ? SeriesTable.fence(blocks.key()) : null;
+    // a key costs a native call, and only a forward scan with bounds compares fences
+    boolean compares = !reverse && (range.low() != null || range.high() != null);
+    fence = found && compares ? SeriesTable.fence(blocks.key()) : null;
     return found;
   }
 
