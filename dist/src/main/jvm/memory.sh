@@ -6,6 +6,9 @@
 
 readonly min_memory=768
 
+# In a larger heap, references take twice the space.
+readonly max_heap=31744
+
 # Without --memoryMB, a node takes a quarter of the machine, but so much if the machine has it.
 readonly min_default_memory=1200
 
@@ -58,13 +61,12 @@ divide_memory() {
   runtime=$((224 + $1 / 32))
   local replication=128 connections size
   local rest=$(($1 - runtime - replication))
-  # requests and memtables need little, and a large heap only makes collections longer
+  # the base size: usual requests and the memtables need little
   heap=$((512 + ($1 > 2048 ? $1 - 2048 : 0) / 8))
   # the memory engine has its keys on the heap
   ${memory_engine:-false} && heap=$((512 + rest / 3))
   ((heap > rest * 7 / 10)) && heap=$((rest * 7 / 10))
-  # beyond this, references take twice the space
-  ((heap > 31744)) && heap=31744
+  ((heap > max_heap)) && heap=$max_heap
   # the JVM refuses an initial size above the limit
   users_size -Xms && ((heap < size)) && heap=$size
   users_size -Xmx && heap=$size
@@ -83,7 +85,7 @@ divide_memory() {
 # Adds to the flags of a node its sizes, which follow from --memoryMB among these arguments or else from the machine.
 # Fails if that number is too small; the node refuses other bad values.
 with_memory() {
-  local wanted_memory memory_engine total heap direct cache runtime
+  local wanted_memory memory_engine total heap direct cache runtime borrowable=0 memtables=0
   measure_memory
   find_wanted_memory "$@"
   if [[ $wanted_memory =~ ^(0|[1-9][0-9]{0,7})(%?)$ ]]; then
@@ -99,7 +101,8 @@ with_memory() {
     divide_memory $((total < min_memory ? min_memory : total))
     ((total < min_memory)) && heap=$((memory / 2 < heap ? memory / 2 : heap))
   fi
-  flags+=("-Xmx${heap}m" "-Dtapdb.memory.cacheMB=$cache")
+  with_loans
+  flags+=("-Xmx$((heap + borrowable))m" "-Dtapdb.memory.cacheMB=$cache")
   # The accounts keep network buffers within their part; Netty's limit ends the node, so it leaves room for a peak.
   # The JVM's limit also covers the cache, to which --cacheSizeMB may give any size.
   flags+=("-Dio.netty.maxDirectMemory=$((2 * direct << 20))" "-XX:MaxDirectMemorySize=$((2 * direct + cache + memory))m")
@@ -107,6 +110,25 @@ with_memory() {
   # By itself, glibc soon takes even blocks of 32 MiB from its heap, whose holes it never returns to the system.
   # Fixing one threshold fixes the other too.
   export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-2097152} MALLOC_TRIM_THRESHOLD_=${MALLOC_TRIM_THRESHOLD_:-16777216}
+}
+
+# Lets the heap borrow from the cache, unless the user's flags size it or choose a collector; see LoanPolicy. Sets
+# borrowable to how far it may grow beyond its base size, and memtables to the part of that size that it leaves them.
+with_loans() {
+  local sizes='-Xm[nsx]|-XX:(New|MaxNewSize|[A-Za-z]*Heap(Size|FreeRatio)|-UseAdaptiveSizePolicy|[+]DisableExplicitGC)'
+  has_collector || $memory_engine || ((total < min_memory)) && return
+  [[ "${TAPDB_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}" =~ $sizes ]] && return
+  # see StoreSettings
+  memtables=$((5 * (heap < 1024 ? heap / 16 : 64)))
+  borrowable=$(((total / 2 < max_heap ? total / 2 : max_heap) - heap))
+  # the block cache lends nothing, and the record cache keeps an eighth
+  ((borrowable > cache * 3 / 4 - memtables)) && borrowable=$((cache * 3 / 4 - memtables))
+  ((borrowable < 0)) && borrowable=0
+  # with these, a full collection shrinks the old generation
+  flags+=("-Dtapdb.memory.borrowableMB=$borrowable" -XX:MaxHeapFreeRatio=40)
+  ((${java_version:-0} > 25)) || flags+=(-XX:+UseAdaptiveSizePolicyWithSystemGC)
+  # a free ratio also keeps the young generation below the old one's size divided by this
+  flags+=(-XX:NewRatio=1)
 }
 
 # Adds the sizes of the heap's generations, unless the user's flags choose them or a collector.
@@ -122,7 +144,7 @@ with_generations() {
   flags+=("-XX:MaxNewSize=${young}m" -XX:InitialSurvivorRatio=3)
   # These versions would shrink the survivor spaces before each burst, and promote whatever survives twice.
   ((${java_version:-0} > 25)) || flags+=(-XX:-UsePSAdaptiveSurvivorSizePolicy)
-  # The old generation takes memory only as it fills, but begins at its full size. Otherwise each full collection would
+  # The old generation takes memory only as it fills, but begins at its base size. Otherwise each full collection would
   # return it to the system, and the following pauses would wait for new pages.
-  flags+=("-Xms$((heap - young + first_young))m" "-XX:NewSize=${first_young}m")
+  flags+=("-Xms$((heap - memtables - young + first_young))m" "-XX:NewSize=${first_young}m")
 }

@@ -267,6 +267,12 @@ become_backup_tool() {
   with_natives "$current"
   with_archive "$classes"
   hide_passwords "$@"
+  # a restore replays transactions as large as a node on this machine accepts, but plans with its usual heap
+  if [[ $1 == restore && "${TAPDB_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}" != *-X[mX]* ]]; then
+    measure_memory
+    local largest=$((memory / 4 < max_heap ? memory / 4 : max_heap))
+    ((largest > heap)) && flags+=("-Dtapdb.memory.borrowableMB=$((largest - heap))") && heap=$largest
+  fi
   with_heap "$heap"
   # a whole backup without TLS only moves bytes: little is worth compiling, and chunks die young
   if [[ $1 == backup && ! ${*:2} =~ tls|ssl|--ns|--query|--fields ]]; then

@@ -23,20 +23,10 @@ public record EngineSettings(
     WriteAccounts writes) {
   /** Settings for an engine that is alone in a heap of that size. */
   public static EngineSettings ofHeap(long heapBytes) {
-    return ofHeap(
-        heapBytes,
-        TransactionRules.SOUND,
-        CatalogMemory.unlimited(),
-        WriteAccounts.ofHeap(heapBytes));
-  }
-
-  /** Settings for the engine of a node with a heap of that size. */
-  public static EngineSettings ofHeap(
-      long heapBytes, TransactionRules rules, CatalogMemory catalog, WriteAccounts writes) {
     return new EngineSettings(
         StoreSettings.ofHeap(heapBytes),
-        Transactions.Settings.ofHeap(heapBytes, rules),
-        catalog,
-        writes);
+        Transactions.Settings.ofHeap(heapBytes, TransactionRules.SOUND),
+        CatalogMemory.unlimited(),
+        WriteAccounts.ofHeap(heapBytes));
   }
 }

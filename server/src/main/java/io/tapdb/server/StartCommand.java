@@ -182,7 +182,7 @@ final class StartCommand implements Callable<Integer> {
       Rehearsal rehearsal = new Rehearsal(process.node(), process.scratch("rehearsal"));
       end.setNode(process, rehearsal);
       rehearsal.start();
-      process.watchHeap();
+      process.watchHeap(options);
       http.open(process, options, log);
       if (log.isToFile()) {
         System.out.println(log.lastLine(NodeProcess.READY));

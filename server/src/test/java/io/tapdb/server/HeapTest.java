@@ -91,7 +91,11 @@ class HeapTest {
 
   @Test
   void aSortOrGroupThatMayNotUseTheDiskIsRefusedAtItsLimit() {
-    assertThat(client.fails(NO_DISK_USE, "{find: 'c', sort: {n: 1}, allowDiskUse: false}"))
+    assertThat(
+            client.fails(
+                NO_DISK_USE,
+                "{aggregate: 'c', pipeline: [{$unionWith: 'c'}, {$sort: {n: 1}}], cursor: {},"
+                    + " allowDiskUse: false}"))
         .contains("memory limit of")
         .contains("allowDiskUse");
     client.fails(

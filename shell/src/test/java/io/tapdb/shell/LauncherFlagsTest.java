@@ -109,15 +109,15 @@ class LauncherFlagsTest {
   @Test
   void theHeapFitsTheLimit() throws Exception {
     write("proc/meminfo", "MemTotal:       268435456 kB");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx8448m", "-XX:+UseParallelGC");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx31744m", "-XX:+UseParallelGC");
     write("proc/self/cgroup", "0::/tapdb.service");
     write("cgroup/tapdb.service/cpu.max", "200000 100000");
     write("cgroup/tapdb.service/memory.max", "34359738368");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx1280m", "-XX:+UseParallelGC");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx4096m", "-XX:+UseParallelGC");
     write("cgroup/tapdb.service/memory.high", "2147483648");
     assertThat(flags(LARGE_MACHINE)).contains("-Xmx512m");
     write("cgroup/tapdb.service/memory.high", "805306368");
-    assertThat(flags(LARGE_MACHINE)).contains("-Xmx274m", "-Xms207m");
+    assertThat(flags(LARGE_MACHINE)).contains("-Xmx274m", "-Xms122m");
     write("cgroup/tapdb.service/memory.high", "100663296");
     assertThat(flags(LARGE_MACHINE)).contains("-Xmx48m", "-Xms35m");
   }
@@ -252,6 +252,7 @@ class LauncherFlagsTest {
         .containsAll(
             flags.stream()
                 .filter(flag -> flag.matches("(-XX:|--add-|--enable-).*"))
+                .filter(flag -> !flag.matches(".*(HeapFreeRatio|NewRatio|SizePolicyWithSystemGC).*"))
                 .filter(
                     flag ->
                         !flag.matches(

@@ -17,7 +17,7 @@ public record QueryOptions(Limits limits, Parameters parameters, ReadConcern con
   /** The options of a query that sees the newest data. */
   public FindRequest.Options newest(boolean allowDiskUse, boolean tailable) {
     return new FindRequest.Options(
-        allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes());
+        allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes(allowDiskUse));
   }
 
   /** Whether a query may spill to disk. */
@@ -25,9 +25,10 @@ public record QueryOptions(Limits limits, Parameters parameters, ReadConcern con
     return request.flag("allowDiskUse", parameters.allowDiskUseByDefault.get());
   }
 
-  /** The memory of one sort. */
-  public long sortBytes() {
-    return Math.min(limits.sortBytes(), parameters.sortMemoryBytes.get());
+  /** The memory of one sort. One that can spill does so early, and leaves the memory to others. */
+  public long sortBytes(boolean allowDiskUse) {
+    long max = parameters.sortMemoryBytes.get();
+    return allowDiskUse ? Math.min(limits.sortBytes(), max) : max;
   }
 
   /** The options of a query that has the read concern and the collation of its request. */

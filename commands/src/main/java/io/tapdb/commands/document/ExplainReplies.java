@@ -81,7 +81,7 @@ public record ExplainReplies(ProcessFacts process, QueryOptions options) {
         .put("tapdbVersion", process.version())
         .close()
         .open("serverParameters")
-        .putCount(options.parameters().sortMemoryBytes.name(), options.sortBytes())
+        .putCount(options.parameters().sortMemoryBytes.name(), options.sortBytes(false))
         .close();
   }
 }

@@ -34,6 +34,7 @@ class BoundsTest {
             300_000,
             shares.transactions(),
             shares.reserve()),
+        0,
         200_000,
         usual.replyBytes(),
         usual.connections(),
@@ -57,6 +58,10 @@ class BoundsTest {
   @Test
   void aSortHasItsMemoryAndThenNeedsTheDisk() {
     try (TestNode node = filled(2000)) {
+      assertThat(node.find("{find: 'c', sort: {pad: 1}, allowDiskUse: false, batchSize: 3000}"))
+          .as("more than a sort keeps that may spill")
+          .hasSize(2000);
+      node.ok("admin", "{setParameter: 1, internalQueryMaxBlockingSortMemoryUsageBytes: 200000}");
       assertThat(node.fails(292, "{find: 'c', sort: {pad: 1}, allowDiskUse: false}"))
           .contains("200000 bytes");
       assertThat(node.find("{find: 'c', sort: {pad: 1}}")).hasSize(2000);

@@ -19,7 +19,7 @@ public record WriteAccounts(
   /** Writes that hold up all others for more than a few seconds are never admitted. */
   private static final long MAX_KEY_BYTES = 1 << 30;
 
-  /** For a node with a heap of that size; keys may take as much as three of its memtables. */
+  /** For a node whose heap can grow to that size. */
   public static WriteAccounts ofHeap(
       long heapBytes, MemoryAccount operations, MemoryAccount transactions, MemoryAccount reserve) {
     return new WriteAccounts(

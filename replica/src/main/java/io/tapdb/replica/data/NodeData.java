@@ -14,8 +14,10 @@ import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStoreImport;
+import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
+import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -93,13 +95,14 @@ public final class NodeData {
     this.scrubs = new ScrubRecord(ports);
     this.lineage = new Lineage(ports);
     long heap = settings.heapBytes();
+    long maxHeap = heap + settings.limits().borrowableBytes();
     this.engineSettings =
-        EngineSettings.ofHeap(
-            heap,
-            rules,
+        new EngineSettings(
+            StoreSettings.ofHeap(heap),
+            Transactions.Settings.ofHeap(maxHeap, rules),
             CatalogMemory.ofHeap(accounts.node(), heap),
             WriteAccounts.ofHeap(
-                heap, accounts.operations(), accounts.transactions(), accounts.reserve()));
+                maxHeap, accounts.operations(), accounts.transactions(), accounts.reserve()));
     this.search =
         new SearchIndexes.Setup(
             ports.stores().searchFiles(),

@@ -13,7 +13,8 @@ import io.tapdb.document.update.DocumentLimits;
  * @param sessions logical sessions
  * @param openCursors open cursors
  * @param memory the limits of the memory accounts
- * @param sortBytes memory of one sort or grouping
+ * @param borrowableBytes how far the heap can grow beyond its base size, at the cost of the cache
+ * @param sortBytes memory of one sort or grouping, beyond which it spills if it may
  * @param replyBytes size of one batch of documents
  * @param connections open connections
  * @param connectionCalls concurrent calls and streams of one connection
@@ -32,6 +33,7 @@ public record Limits(
     int sessions,
     int openCursors,
     MemoryShares memory,
+    long borrowableBytes,
     long sortBytes,
     int replyBytes,
     int connections,
@@ -50,6 +52,11 @@ public record Limits(
 
   /** The limits of a node with a heap of that size. */
   public static Limits ofHeap(long heapBytes) {
+    return ofHeap(heapBytes, 0);
+  }
+
+  /** The same for a heap that can borrow, which raises the limits of what is held for a while. */
+  public static Limits ofHeap(long heapBytes, long borrowableBytes) {
     return new Limits(
         16 << 20,
         MESSAGE_BYTES,
@@ -57,9 +64,10 @@ public record Limits(
         100_000,
         Math.clamp(heapBytes / 2048, 10_000, 1_000_000),
         10_000,
-        MemoryShares.ofHeap(heapBytes),
+        MemoryShares.ofHeap(heapBytes, borrowableBytes),
+        borrowableBytes,
         // all workers may sort at the same time
-        Math.clamp(heapBytes / 64, 4L << 20, 100L << 20),
+        Math.clamp((heapBytes + borrowableBytes) / 64, 4L << 20, 100L << 20),
         // all workers may build replies at the same time, and a reply takes twice its size to grow
         Math.clamp(heapBytes / 256, 1 << 20, 16 << 20),
         Math.clamp(heapBytes >> 16, 1000, 100_000),

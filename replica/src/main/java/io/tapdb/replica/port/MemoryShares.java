@@ -25,8 +25,17 @@ public record MemoryShares(
 
   /** The shares of a node with a heap of that size. */
   public static MemoryShares ofHeap(long heapBytes) {
-    long clients = Math.max(heapBytes / 8 * 3, MIN_CLIENT_BYTES);
+    return ofHeap(heapBytes, 0);
+  }
+
+  /**
+   * The same for a heap that can borrow from the record cache. Clients get more of that part, since
+   * the store needs none of it. Connections get nothing of it: their buffers are outside the heap.
+   */
+  public static MemoryShares ofHeap(long heapBytes, long borrowableBytes) {
+    long base = Math.max(heapBytes / 8 * 3, MIN_CLIENT_BYTES);
+    long clients = base + borrowableBytes / 8 * 5;
     return new MemoryShares(
-        clients, clients / 2, clients / 8 * 7, clients / 3, clients / 3, clients / 8);
+        clients, base / 2, clients / 8 * 7, clients / 3, clients / 3, clients / 8);
   }
 }

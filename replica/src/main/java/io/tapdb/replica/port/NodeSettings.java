@@ -9,7 +9,7 @@ import java.util.Map;
  * The start options of a node.
  *
  * @param setName the replica set, empty for a standalone node
- * @param heapBytes the size of the heap
+ * @param heapBytes the base size of the heap, without what it can borrow
  * @param oplog the sizes of the oplog; a size that was set by command takes precedence
  * @param oplogMinRetentionHours how long oplog entries are kept at least, 0 for no minimum
  * @param volatileStore whether the store loses everything at a restart

@@ -3,6 +3,7 @@ package io.tapdb.server.config;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +22,15 @@ public record MemoryPlan(String wanted, long totalMegabytes, long cacheMegabytes
         System.getProperty("tapdb.memory.wanted"),
         Long.getLong("tapdb.memory.totalMB", 0),
         Long.getLong("tapdb.memory.cacheMB", 0));
+  }
+
+  /**
+   * The part of this JVM's largest heap that it has to borrow from the cache. Empty if the launcher
+   * has not set the collector up to give memory back.
+   */
+  public static OptionalLong borrowableBytes() {
+    Long megabytes = Long.getLong("tapdb.memory.borrowableMB");
+    return megabytes == null ? OptionalLong.empty() : OptionalLong.of(megabytes << 20);
   }
 
   /**

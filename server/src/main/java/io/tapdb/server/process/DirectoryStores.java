@@ -3,7 +3,6 @@ package io.tapdb.server.process;
 
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.searchindex.SearchFiles;
-import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
@@ -40,8 +39,8 @@ public final class DirectoryStores implements StoreFiles {
   private final Hosting hosting;
   private final CacheSizes caches;
 
-  /** One for all engines that the node opens in turn, since its memory is never freed. */
-  private final RecordCache cache;
+  /** One for all engines that the node opens in turn, since its buffers are never freed. */
+  private final PageCache cache;
 
   public DirectoryStores(DataDirectory directory, ServerOptions options) {
     this(directory, options, Hosting.OWN_JVM);
@@ -139,7 +138,7 @@ public final class DirectoryStores implements StoreFiles {
   }
 
   @Override
-  public RecordCache cache() {
+  public PageCache cache() {
     return cache;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import io.tapdb.server.config.MemoryPlan;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -11,7 +12,7 @@ import java.util.function.IntConsumer;
  * @param isGuest whether the JVM is another program's. A guest sets no system property, ignores the
  *     environment, and takes disk space only as it needs it
  * @param isTemporary whether its data are deleted with that program, so that its log needs no sync
- * @param heapBytes the heap from which its limits and caches follow
+ * @param heapBytes the base size of the heap, from which its limits and caches follow
  * @param exit ends the node after the command {@code shutdown}, with an exit code; does not block
  * @param halt ends the node at once after a fault; called on any of its threads
  */
@@ -28,9 +29,14 @@ public record Hosting(
       new Hosting(
           false,
           false,
-          Runtime.getRuntime().maxMemory(),
+          Runtime.getRuntime().maxMemory() - MemoryPlan.borrowableBytes().orElse(0),
           code -> Thread.ofPlatform().name("exit").start(() -> System.exit(code)),
           cause -> Runtime.getRuntime().halt(FAULT_EXIT));
+
+  /** How far the heap can grow beyond its base size; see {@link LoanPolicy}. */
+  long borrowableBytes() {
+    return isGuest ? 0 : MemoryPlan.borrowableBytes().orElse(0);
+  }
 
   Map<String, String> environment() {
     return isGuest ? Map.of() : System.getenv();

@@ -59,6 +59,7 @@ public final class NodeProcess implements AutoCloseable {
   private final ServerLog log;
   private final NodeSecurity security;
   private final DataDirectory directory;
+  private final DirectoryStores stores;
   private final Hosting hosting;
   private final NodeWorkers workers;
   private final Threads threads = new Threads(this::fault);
@@ -87,9 +88,10 @@ public final class NodeProcess implements AutoCloseable {
     this.log = log;
     this.boundPort = options.port();
     this.hosting = hosting;
-    Limits limits = Limits.ofHeap(hosting.heapBytes());
+    Limits limits = Limits.ofHeap(hosting.heapBytes(), hosting.borrowableBytes());
     int connections = MachineShare.wantedConnections(options, limits);
     this.directory = MachineShare.directory(options, addresses, log);
+    this.stores = new DirectoryStores(directory, options, hosting);
     // a guest leaves most processors to its host
     int processors = hosting.isGuest() ? 1 : Runtime.getRuntime().availableProcessors();
     ThreadCounts threads = ThreadCounts.of(processors, limits.workers(), hosting.heapBytes());
@@ -136,7 +138,7 @@ public final class NodeProcess implements AutoCloseable {
               security.otherParameters(),
               security.access(),
               options.members()),
-          ports(options, process));
+          ports());
     } catch (IOException | RuntimeException refused) {
       workers.stop();
       endThreads();
@@ -267,13 +269,20 @@ public final class NodeProcess implements AutoCloseable {
     System.err.println("tapdb: WARNING: " + exposure);
   }
 
-  /** Starts the circuit breaker; only for a node that has the JVM to itself. */
-  public void watchHeap() {
+  /** Starts the circuit breaker and the cache's loans; only for a node with a JVM of its own. */
+  public void watchHeap(ServerOptions options) {
+    startDaemon("backstop", () -> new JvmHeap().watch(node::circuitBreaker));
+    if (!options.isVolatile()) {
+      startDaemon("lender", new CacheLender(stores.cache(), node.memory(), options, log));
+    }
+  }
+
+  private void startDaemon(String name, Runnable work) {
     Thread.ofPlatform()
         .daemon()
-        .name("backstop")
+        .name(name)
         .uncaughtExceptionHandler((thread, cause) -> fault(cause))
-        .start(() -> new JvmHeap().watch(node::circuitBreaker));
+        .start(work);
   }
 
   /** Lets other members tell where its console is. */
@@ -301,12 +310,12 @@ public final class NodeProcess implements AutoCloseable {
     return node;
   }
 
-  private NodePorts ports(ServerOptions options, RealProcess process) throws IOException {
+  private NodePorts ports() throws IOException {
     Path scratch = directory.part("scratch");
     RocksLibrary.load(scratch);
     return new NodePorts(
         new FileDisk(directory.part("oplog"), hosting.isGuest(), !hosting.isTemporary()),
-        new DirectoryStores(directory, options, hosting),
+        stores,
         () -> new FileSpill(scratch),
         new SystemClock(),
         new SharedRandom(),

@@ -45,6 +45,8 @@ final class ProcessMemory {
         .open("heap")
         .put("usedBytes", runtime.totalMemory() - runtime.freeMemory())
         .put("limitBytes", runtime.maxMemory())
+        .put("committedBytes", runtime.totalMemory())
+        .put("baseBytes", Hosting.OWN_JVM.heapBytes())
         .close()
         .open("direct")
         .put("usedBytes", directBytes())

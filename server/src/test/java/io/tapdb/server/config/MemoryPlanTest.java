@@ -75,15 +75,33 @@ class MemoryPlanTest {
   @ValueSource(strings = {"storage:\n  engine: memory", "storageEngine = \"inMemory\""})
   void theMemoryEngineGetsAHeapForItsKeys(String text) throws Exception {
     Path file = Files.writeString(directory.resolve("tapdb.conf"), text);
-    assertThat(run(FLAGS, "--memoryMB=16384")).contains("-Xmx2304m");
+    assertThat(run(FLAGS, "--memoryMB=16384")).contains("-Xmx8192m", "borrowableMB=5888");
     assertThat(run(FLAGS, "--memoryMB=16384", "-f", file.toString()))
         .isEqualTo(run(FLAGS, "--storageEngine", "memory", "--memoryMB=16384"))
         .contains("-Xmx5685m");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "768, '', 274, 0",
+    "1400, '', 649, 137",
+    "2048, '', 1024, 512",
+    "4096, -ea, 2048, 1280",
+    "100000, '', 31744, 18988",
+    "4096, -Xmx1g, 1024, ''",
+    "4096, -XX:+UseG1GC, 768, ''",
+    "4096, -XX:+DisableExplicitGC, 768, ''"
+  })
+  void theHeapMayGrowToHalfOfTheNodeIfTheCacheCanLendThat(
+      int total, String users, int max, String borrowable) throws Exception {
+    String flags = run("TAPDB_JAVA_OPTS=" + users + "; " + FLAGS, "--memoryMB=" + total);
+    assertThat(flags).contains("-Xmx" + max + "m");
+    assertThat(flags.replaceAll(".*borrowableMB=(\\d+).*|.*", "$1")).isEqualTo(borrowable);
+  }
+
   @Test
   void theOptionHasTwoSpellingsAndMayBeAPercentage() throws Exception {
-    assertThat(run(FLAGS, "--port", "1")).contains("-Xmx512m").doesNotContain("wanted", "totalMB");
+    assertThat(run(FLAGS, "--port", "1")).contains("-Xmx1000m").doesNotContain("wanted", "totalMB");
     assertThat(run(FLAGS, "--memoryMB", "1024", "--auth"))
         .isEqualTo(run(FLAGS, "--memoryMB=1024", "--port", "1"))
         .contains("-Xmx448m", "maxDirectMemory=" + (424 << 20), "cacheMB=108");

@@ -6,13 +6,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The memory of a cache: numbered pieces of one size, so that it never fragments.
  *
- * <p>It grows in slabs as frames are needed, and never gives one back. So a reader whose page is
- * evicted meanwhile reads wrong bytes, but never a wrong address. Thread-safe.
+ * <p>It grows in slabs as frames are needed. When it shrinks, slabs give their memory back to the
+ * system, but keep their addresses. So a reader whose page is evicted meanwhile reads wrong bytes,
+ * but never a wrong address. Thread-safe.
  */
 final class Frames {
   static final int BYTES = 4096;
@@ -31,7 +33,11 @@ final class Frames {
   final boolean direct;
   private final int slabShift;
   private final ByteBuffer[] slabs;
+  private int maxCapacity;
+
+  /** Frames from this number on are retired: they count neither as used nor as free. */
   private volatile int capacity;
+
   private volatile int used;
 
   /** Frames that were used before; those from {@code used + freeCount} on never were. */
@@ -46,11 +52,16 @@ final class Frames {
     this.direct = direct;
     this.slabShift = direct ? DIRECT_SLAB_SHIFT : HEAP_SLAB_SHIFT;
     this.capacity = (int) Math.min(bytes / BYTES, Integer.MAX_VALUE);
+    this.maxCapacity = capacity;
     this.slabs = new ByteBuffer[Math.ceilDiv(capacity, 1 << slabShift)];
   }
 
   int capacity() {
     return capacity;
+  }
+
+  int used() {
+    return used;
   }
 
   int available() {
@@ -76,7 +87,7 @@ final class Frames {
 
   private boolean grow(int slab) {
     int first = slab << slabShift;
-    int bytes = Math.min(1 << slabShift, capacity - first) * BYTES;
+    int bytes = Math.min(1 << slabShift, maxCapacity - first) * BYTES;
     try {
       ByteBuffer memory = direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes);
       slabs[slab] = memory;
@@ -84,6 +95,7 @@ final class Frames {
       return true;
     } catch (OutOfMemoryError limitOfDirectMemory) {
       capacity = first;
+      maxCapacity = first;
       return false;
     }
   }
@@ -97,9 +109,53 @@ final class Frames {
         throw ONE_OWNER.violated("that frame %d is freed twice", frames[i]);
       }
       allocated.clear(frames[i]);
-      free[freeCount++] = frames[i];
+      if (frames[i] < capacity) {
+        free[freeCount++] = frames[i];
+        used--;
+      }
     }
-    used -= frames.length;
+  }
+
+  /**
+   * Sets the capacity, to at most the initial one. Pages have to give back the frames that this
+   * retires before the next call.
+   */
+  synchronized void resize(long bytes) {
+    checkNoneRetiredInUse();
+    int end = Math.clamp(bytes / BYTES, 0, maxCapacity);
+    if (end < used + freeCount) {
+      free = Arrays.stream(free, 0, freeCount).filter(frame -> frame < end).toArray();
+      freeCount = free.length;
+      used = end - freeCount;
+    }
+    capacity = end;
+  }
+
+  boolean isAnyRetired(int[] frames) {
+    for (int frame : frames) {
+      if (frame >= capacity) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  synchronized boolean hasRetiredInUse() {
+    return allocated.length() > capacity;
+  }
+
+  private synchronized void checkNoneRetiredInUse() {
+    if (hasRetiredInUse()) {
+      throw ONE_OWNER.violated("that frame %d is retired but in a page", allocated.length() - 1);
+    }
+  }
+
+  /** The slabs that have only retired frames; nobody writes to them until the capacity grows. */
+  synchronized List<ByteBuffer> retiredSlabs() {
+    checkNoneRetiredInUse();
+    return Arrays.stream(slabs, Math.ceilDiv(capacity, 1 << slabShift), slabs.length)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** The buffer that contains a frame. Every access to a frame begins here. */

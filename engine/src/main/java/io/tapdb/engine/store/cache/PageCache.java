@@ -9,6 +9,8 @@ import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.cache.CachePolicy.Access;
 import io.tapdb.engine.store.cache.CachePolicy.Action;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,6 +37,16 @@ public final class PageCache implements RecordCache {
   /** A small cache whose memory the collector frees as soon as the cache is unused. */
   public static PageCache onHeap(long bytes) {
     return new PageCache(new Frames(bytes, false), bytes / 4);
+  }
+
+  /**
+   * Sets the capacity, to at most the initial one. One thread at a time calls this.
+   *
+   * @return the buffers whose contents are not needed until the next call; they must stay readable
+   */
+  public List<ByteBuffer> resize(long bytes) {
+    pages.resize(bytes);
+    return pages.frames.retiredSlabs();
   }
 
   /** The part of this JVM's direct memory that caches have taken. */
@@ -142,9 +154,8 @@ public final class PageCache implements RecordCache {
 
   @Override
   public Footprint footprint() {
-    long capacity = pages.frames.capacity();
     return new Footprint(
-        (capacity - pages.frames.available()) * Frames.BYTES, capacity * Frames.BYTES);
+        (long) pages.frames.used() * Frames.BYTES, (long) pages.frames.capacity() * Frames.BYTES);
   }
 
   @Override

@@ -28,6 +28,9 @@ final class Pages {
   /** The sample size of an eviction. */
   private static final int CANDIDATES = 8;
 
+  /** A cache that shrinks looks at so many pages each time that it takes the lock. */
+  private static final int SHRINK_BATCH = 256;
+
   final Frames frames;
   private final long maxHeapBytes;
   private final Map<Integer, Directory> tables = new ConcurrentHashMap<>();
@@ -137,6 +140,30 @@ final class Pages {
       heapBytes += page.heapBytes();
       // publishes the contents of the frames to readers
       tables.put(table, directory);
+    }
+  }
+
+  /**
+   * Sets the capacity, and evicts the pages that lie beyond it. One thread at a time calls this.
+   */
+  void resize(long bytes) {
+    int end;
+    synchronized (this) {
+      frames.resize(bytes);
+      end = all.size();
+    }
+    // backwards, because a removal moves a page only towards the front of the list
+    for (; end > 0 && frames.hasRetiredInUse(); end -= SHRINK_BATCH) {
+      evictRetired(Math.max(0, end - SHRINK_BATCH), end);
+    }
+  }
+
+  private synchronized void evictRetired(int from, int to) {
+    for (int i = Math.min(to, all.size()) - 1; i >= from; i--) {
+      if (frames.isAnyRetired(all.get(i).frames)) {
+        remove(all.get(i));
+        evictions++;
+      }
     }
   }
 

@@ -19,6 +19,8 @@ import io.tapdb.engine.store.Snapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,48 @@ class PageCacheTest {
 
     assertThat(scene.read(RECORDS, 0, count)).isZero();
     assertThat(scene.statistic("bytes")).isLessThan(count * (length + 12L) * 6 / 5);
+  }
+
+  @Test
+  void aCacheThatShrinksNeedsNothingOfWhatItGivesUpAndFillsAgainLater() throws IOException {
+    load(RECORDS, FILLING / 2, LENGTH);
+    SplittableRandom random = new SplittableRandom(1);
+    for (int round = 0; round < 40; round++) {
+      readAtRandom(RECORDS, FILLING / 2, 100 + round);
+      long bytes = random.nextInt(CACHE_BYTES * 3 / 4);
+      scene.cache.resize(bytes).forEach(unneeded -> random.nextBytes(unneeded.array()));
+      scene.cache.checkInvariants();
+      scene.write(RECORDS, round, round + 20, LENGTH);
+      scene.flush();
+      scene.read(RECORDS, 0, FILLING / 2);
+      assertThat(scene.statistic("bytes")).isLessThanOrEqualTo(bytes);
+    }
+    assertThat(scene.cache.resize(0)).isNotEmpty();
+    assertThat(scene.cache.resize(Long.MAX_VALUE)).isEmpty();
+    scene.scan(RECORDS, false);
+
+    assertThat(scene.statistic("maxBytes")).isEqualTo(CACHE_BYTES);
+    assertThat(scene.read(RECORDS, 0, FILLING / 2)).isZero();
+  }
+
+  @Test
+  void readersAreRightWhileTheCacheShrinksAndGrows() throws IOException {
+    try (CacheScene large = new CacheScene(4 * CACHE_BYTES)) {
+      large.write(IDS, 0, 4000, 500);
+      large.flush();
+      CompletableFuture<Void> reader =
+          CompletableFuture.runAsync(
+              () -> IntStream.range(0, 5).forEach(round -> large.read(IDS, 0, 4000)));
+      SplittableRandom random = new SplittableRandom(1);
+      while (!reader.isDone()) {
+        large.scan(IDS, false);
+        large
+            .cache
+            .resize(random.nextInt(4 * CACHE_BYTES))
+            .forEach(unneeded -> random.nextBytes(unneeded.array()));
+      }
+      reader.join();
+    }
   }
 
   @Test
