@@ -144,6 +144,8 @@ with_generations() {
   flags+=("-XX:MaxNewSize=${young}m" -XX:InitialSurvivorRatio=3)
   # These versions would shrink the survivor spaces before each burst, and promote whatever survives twice.
   ((${java_version:-0} > 25)) || flags+=(-XX:-UsePSAdaptiveSurvivorSizePolicy)
+  # The JVM's own figure leaves out the largest survivor space that it could choose. Only a tiny heap needs that margin.
+  ((heap < 384)) || flags+=("-Dtapdb.memory.baseMB=$((heap - heap / 24))")
   # The old generation takes memory only as it fills, but begins at its base size. Otherwise each full collection would
   # return it to the system, and the following pauses would wait for new pages.
   flags+=("-Xms$((heap - memtables - young + first_young))m" "-XX:NewSize=${first_young}m")

@@ -252,7 +252,8 @@ class LauncherFlagsTest {
         .containsAll(
             flags.stream()
                 .filter(flag -> flag.matches("(-XX:|--add-|--enable-).*"))
-                .filter(flag -> !flag.matches(".*(HeapFreeRatio|NewRatio|SizePolicyWithSystemGC).*"))
+                .filter(
+                    flag -> !flag.matches(".*(HeapFreeRatio|NewRatio|SizePolicyWithSystemGC).*"))
                 .filter(
                     flag ->
                         !flag.matches(

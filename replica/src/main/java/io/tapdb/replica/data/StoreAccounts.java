@@ -12,7 +12,8 @@ import io.tapdb.replica.port.NodeMemory;
  * <p>All accounts on a heap of 427 MiB or more stay within seven eighths of it, though their limits
  * add up to more. Clients yield, since what is logged cannot be refused: what the store and the
  * catalog hold of the heap beyond seven sixteenths is taken from their share. The two caches are
- * outside the heap. So are the memtables, but they count towards its base size. One thread at a time uses this.
+ * outside the heap. So are the memtables, but they count towards its base size. One thread at a
+ * time uses this.
  */
 public final class StoreAccounts {
   private final NodeMemory memory;

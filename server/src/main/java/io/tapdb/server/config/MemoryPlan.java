@@ -33,6 +33,14 @@ public record MemoryPlan(String wanted, long totalMegabytes, long cacheMegabytes
     return megabytes == null ? OptionalLong.empty() : OptionalLong.of(megabytes << 20);
   }
 
+  /** The usable size of this JVM's heap, without what it can borrow. */
+  public static long baseHeapBytes() {
+    Long megabytes = Long.getLong("tapdb.memory.baseMB");
+    return megabytes == null
+        ? Runtime.getRuntime().maxMemory() - borrowableBytes().orElse(0)
+        : megabytes << 20;
+  }
+
   /**
    * Why a node must not start with this plan.
    *

@@ -29,7 +29,7 @@ public record Hosting(
       new Hosting(
           false,
           false,
-          Runtime.getRuntime().maxMemory() - MemoryPlan.borrowableBytes().orElse(0),
+          MemoryPlan.baseHeapBytes(),
           code -> Thread.ofPlatform().name("exit").start(() -> System.exit(code)),
           cause -> Runtime.getRuntime().halt(FAULT_EXIT));
 

@@ -13,6 +13,7 @@ import io.tapdb.engine.store.Footprint;
  * smaller than needed                               | the cache shrinks at once
  * larger than needed, for five seconds              | the cache grows
  * small, or the cache has room                      | it stays: nobody misses the memory
+ * taken by the memtables                            | it stays until they are flushed
  * in use: the heap grows, or requests hold much     | it stays
  * missed by the cache, and unused for half a minute | it is recalled
  * </pre>
@@ -78,8 +79,9 @@ final class LoanPolicy {
       usedAt = now.millis();
     }
     lastHeapBytes = now.heapBytes();
-    boolean missed =
-        needed > cacheBytes / 16 && now.cache().bytes() >= now.cache().maxBytes() / 16 * 15;
+    // a collection frees nothing of the memtables
+    boolean large = now.heapBytes() - baseBytes > Math.max(cacheBytes / 16, baseBytes / 8);
+    boolean missed = large && now.cache().bytes() >= now.cache().maxBytes() / 16 * 15;
     if (missed) {
       missedAt = now.millis();
     } else if (now.millis() - missedAt >= MAX_RECALL_MILLIS) {

@@ -65,8 +65,8 @@ class MemoryPlanTest {
     "2048, -XX:NewRatio=1, ''",
     "2048, -XX:+UseG1GC, ''"
   })
-  void theYoungGenerationIsAThirdOfTheHeapUnlessTheUserDecides(int total, String users, String young)
-      throws Exception {
+  void theYoungGenerationIsAThirdOfTheHeapUnlessTheUserDecides(
+      int total, String users, String young) throws Exception {
     String flags = run("TAPDB_JAVA_OPTS=" + users + "; " + FLAGS, "--memoryMB=" + total);
     assertThat(flags.replaceAll(".*-XX:MaxNewSize=(\\d+)m.*|.*", "$1")).isEqualTo(young);
   }

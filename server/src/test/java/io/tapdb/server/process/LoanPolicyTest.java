@@ -52,7 +52,7 @@ class LoanPolicyTest {
   @CsvSource({"1024, 0, 100", "1024, 200, 2000", "540, 0, 2000"})
   void aLoanStaysIfItIsNotMissedOrInUseOrSmall(long heap, long charged, long data) {
     workingSet = data;
-    pass(3600, heap, 0, charged);
+    pass(3600, heap, 160, charged);
     assertThat(recalls).isEmpty();
   }
 
