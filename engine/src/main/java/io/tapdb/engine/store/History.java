@@ -9,18 +9,18 @@ import java.util.List;
  * stable store as it was before the flush and the layer that was flushed. Guarded by the store's
  * lock.
  *
- * <p>They are kept for a limited time. On the heap they may use the part of the budget that
- * unflushed versions leave free, and little as long as nobody reads them. Beyond that the oldest
- * are dropped or, while clients read at {@code snapshot}, spilled to disk.
+ * <p>They are kept for a limited time. In memory they may use the part of the budget that unflushed
+ * versions leave free, and little as long as nobody reads them. Beyond that the oldest are dropped
+ * or, while clients read at {@code snapshot}, spilled to disk.
  *
  * <p>A state that is needed for a {@link HistoryHold} is kept longer, and spilled rather than
  * dropped, unless it is older than the limited time and the disk budget is used up.
  */
 final class History {
-  /** The limit on disk, as a multiple of the heap budget. */
+  /** The limit on disk, as a multiple of the memory budget. */
   private static final int DISK_SHARE = 12;
 
-  /** The limit on the heap while nobody reads the past: a large memtable and a half. */
+  /** The limit in memory while nobody reads the past: a large memtable and a half. */
   static final long UNREAD_BYTES = 96L << 20;
 
   /** A state; its view has one layer, with all changes between two states of the stable store. */
@@ -98,8 +98,8 @@ final class History {
     for (Past past : List.copyOf(oldestFirst)) {
       boolean old = nowMillis - past.retiredMillis() > millis;
       boolean fillsDisk = bytesOnDisk() > settings.historyBytes() * DISK_SHARE;
-      boolean fillsHeap = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > max);
-      if (!old && !fillsDisk && !fillsHeap) {
+      boolean fillsMemory = !isRead && (isTooMuch(unflushedBytes) || heapBytes() > max);
+      if (!old && !fillsDisk && !fillsMemory) {
         break;
       }
       if (!isHeld(past) || (old && fillsDisk)) {
@@ -117,7 +117,7 @@ final class History {
   long heapBytes() {
     long bytes = 0;
     for (Past past : oldestFirst) {
-      bytes += past.layer().isOnHeap() ? past.layer().heapBytes() : 0;
+      bytes += past.layer().isInMemory() ? past.layer().heapBytes() : 0;
     }
     return bytes;
   }
@@ -126,11 +126,11 @@ final class History {
     return unflushedBytes + heapBytes() > settings.historyBytes();
   }
 
-  /** After a trim: the oldest state on the heap if it has to be spilled, or null. */
+  /** After a trim: the oldest state in memory if it has to be spilled, or null. */
   Past nextToSpill(long unflushedBytes) {
     if (isTooMuch(unflushedBytes)) {
       for (Past past : oldestFirst) {
-        if (past.layer().isOnHeap()) {
+        if (past.layer().isInMemory()) {
           return past;
         }
       }
@@ -138,7 +138,7 @@ final class History {
     return null;
   }
 
-  /** Replaces the layer on the heap by the spilled one. */
+  /** Replaces the layer in memory by the spilled one. */
   void spilled(Past past, SpilledLayer layer) {
     int place = oldestFirst.indexOf(past);
     if (place < 0) {

@@ -42,16 +42,16 @@ interface Layer {
   /** The newest timestamp in the layer, or, while it is empty, the one after which it began. */
   long lastTimestamp();
 
-  /** Approximate heap size in bytes. */
+  /** Approximate size in bytes. */
   long heapBytes();
 
-  /** Its heap size before it was written to disk, or 0. */
+  /** Its size before it was written to disk, or 0. */
   default long diskBytes() {
     return 0;
   }
 
   /** Whether reads never wait for a disk. */
-  default boolean isOnHeap() {
+  default boolean isInMemory() {
     return true;
   }
 

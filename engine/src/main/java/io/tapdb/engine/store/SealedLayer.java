@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A layer that takes no more writes, with the facts that its flush needs.
  *
- * @param layer the versions, on the heap or spilled
+ * @param layer the versions, in memory or spilled
  * @param last the newest entry in it
  * @param tables the tables of its entries, in order
  * @param totals the counts, at its end, of the collections it changed, by record table

@@ -23,19 +23,19 @@ final class SealedLayers {
     oldestFirst.removeFirst();
   }
 
-  /** Their total size on the heap, without spilled layers, whose number is unlimited. */
+  /** Their total size in memory, without spilled layers, whose number is unlimited. */
   long heapBytes() {
     long bytes = 0;
     for (SealedLayer each : oldestFirst) {
-      bytes += each.layer().isOnHeap() ? each.layer().heapBytes() : 0;
+      bytes += each.layer().isInMemory() ? each.layer().heapBytes() : 0;
     }
     return bytes;
   }
 
-  /** The oldest one on the heap, or null. */
-  SealedLayer oldestOnHeap() {
+  /** The oldest one in memory, or null. */
+  SealedLayer oldestInMemory() {
     for (SealedLayer each : oldestFirst) {
-      if (each.layer().isOnHeap()) {
+      if (each.layer().isInMemory()) {
         return each;
       }
     }
@@ -63,6 +63,6 @@ final class SealedLayers {
 
   /** How many of them have been spilled. */
   long spilled() {
-    return oldestFirst.stream().filter(each -> !each.layer().isOnHeap()).count();
+    return oldestFirst.stream().filter(each -> !each.layer().isInMemory()).count();
   }
 }

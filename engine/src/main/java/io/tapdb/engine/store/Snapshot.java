@@ -127,7 +127,7 @@ public final class Snapshot implements AutoCloseable {
     // enough to tell that a record is too long
     int length = memoryOnly ? WouldBlock.SHORT_BYTES + 1 : Integer.MAX_VALUE;
     for (Layer layer : view.layers()) {
-      if (memoryOnly && !layer.isOnHeap()) {
+      if (memoryOnly && !layer.isInMemory()) {
         requireAbsent(layer, table, Tables.recordKey(recordId));
         continue;
       }
@@ -182,7 +182,7 @@ public final class Snapshot implements AutoCloseable {
       return written;
     }
     for (Layer layer : view.layers()) {
-      if (memoryOnly && !layer.isOnHeap()) {
+      if (memoryOnly && !layer.isInMemory()) {
         requireAbsent(layer, table, key);
         continue;
       }

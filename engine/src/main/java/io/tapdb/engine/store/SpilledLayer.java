@@ -77,7 +77,7 @@ final class SpilledLayer implements Layer {
   }
 
   @Override
-  public boolean isOnHeap() {
+  public boolean isInMemory() {
     return false;
   }
 

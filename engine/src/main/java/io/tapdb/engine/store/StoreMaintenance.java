@@ -303,7 +303,7 @@ public final class StoreMaintenance {
   private boolean spillOne() throws IOException {
     SealedLayer candidate;
     synchronized (store) {
-      candidate = sealed.oldestOnHeap();
+      candidate = sealed.oldestInMemory();
       if (candidate == null || sealed.heapBytes() <= spillBytes) {
         return false;
       }

@@ -7,8 +7,8 @@ package io.tapdb.engine.store;
  * @param memtableBytes a memtable of this size is sealed
  * @param spillBytes sealed memtables that may not be flushed yet are spilled beyond this size
  * @param maxUnflushedBytes when memtables exceed this size, writes have to wait
- * @param historyBytes heap budget of all versions, including unflushed ones, beyond which those
- *     kept only for snapshot reads are removed from the heap
+ * @param historyBytes memory budget of all versions, including unflushed ones, beyond which those
+ *     kept only for snapshot reads are removed from memory
  * @param historyMillis how long these are kept at most
  */
 public record StoreSettings(

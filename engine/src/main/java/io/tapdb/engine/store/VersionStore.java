@@ -434,7 +434,7 @@ public final class VersionStore implements AutoCloseable {
     before.release();
   }
 
-  /** The heap size of unflushed versions, the number of layers, and the number of flushes. */
+  /** The size of unflushed versions, the number of layers, and the number of flushes. */
   public synchronized Map<String, Long> statistics() {
     return Map.of(
         "unflushedBytes",
@@ -447,7 +447,7 @@ public final class VersionStore implements AutoCloseable {
         flushes);
   }
 
-  /** What unflushed versions and the history take of the heap. */
+  /** What unflushed versions and the history take of memory. */
   public synchronized Footprint versions() {
     return new Footprint(
         unflushedBytes() + history.heapBytes(),

@@ -225,7 +225,7 @@ class HistoryTest {
     HeapSpillStore scratch = new HeapSpillStore();
     history.spilled(oldest, SpilledLayer.of(memtable, scratch));
     assertThat(history.nextToSpill(0)).isNull();
-    assertThat(history.find(10).layers().getFirst().isOnHeap()).isFalse();
+    assertThat(history.find(10).layers().getFirst().isInMemory()).isFalse();
     assertThat(history.find(10).firstTimestamp()).isEqualTo(10);
     assertThat(closed).isEmpty();
     trim(50, 900);

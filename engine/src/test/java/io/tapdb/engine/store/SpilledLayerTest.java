@@ -70,7 +70,7 @@ class SpilledLayerTest {
   @Test
   void itTakesNextToNothingOnTheHeapAndMayWaitForADisk() throws IOException {
     SpilledLayer layer = layer();
-    assertThat(layer.isOnHeap()).isFalse();
+    assertThat(layer.isInMemory()).isFalse();
     assertThat(layer.heapBytes()).as("and a filter of one word").isEqualTo(1024 + 8);
     assertThat(layer.diskBytes()).as("three entries, and two values").isEqualTo(3 * 96 + 17 + 2);
     assertThat(layer.lastTimestamp()).isEqualTo(6);

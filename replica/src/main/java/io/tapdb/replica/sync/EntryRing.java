@@ -46,11 +46,13 @@ final class EntryRing {
   EntryRing withRoomFor(int length, int maxEntries, long maxBytes) {
     int entries = size < starts.length ? starts.length : Math.min(maxEntries, 4 * size);
     long needed = bytes + length;
-    long room = needed <= copied.length ? copied.length : Math.min(maxBytes, 4 * needed);
+    // the collector copies each new array a few times, so only one of them is large
+    long grown = needed > MAX_COPIED_BYTES / 4 ? maxBytes : 4 * needed;
+    long room = needed <= copied.length ? copied.length : Math.min(maxBytes, grown);
     if (entries == starts.length && room == copied.length) {
       return this;
     }
-    EntryRing larger = new EntryRing(entries, (int) room);
+    EntryRing larger = new EntryRing(room == maxBytes ? maxEntries : entries, (int) room);
     for (int i = 0; i < size; i++) {
       larger.add(get(i));
     }

@@ -17,11 +17,11 @@ import java.nio.ByteBuffer;
  *
  * A slot has the end of its key in 12 bits, and the end of its value in 20.
  *
- * <p>A page never changes, but its frames may go to another one at any time. Readers take no lock.
- * They make a seqlock-style optimistic read: copy from the frames, validate with {@link #isIntact},
- * and only then use the copy. An evicted page never returns, so a flag serves as the sequence
- * number. The fences are those of {@link java.util.concurrent.locks.StampedLock}; see Boehm, "Can
- * Seqlocks Get Along With Programming Language Memory Models?" (2012).
+ * <p>A flush may rewrite a page in place, and its frames may go to another one at any time. Readers
+ * take no lock. They make a seqlock-style optimistic read: take a {@link #view}, copy from the
+ * frames, validate with {@link #isIntact}, and only then use the copy. The fences are those of
+ * {@link java.util.concurrent.locks.StampedLock}; see Boehm, "Can Seqlocks Get Along With
+ * Programming Language Memory Models?" (2012).
  */
 final class Page {
   static final int SLOT_BYTES = Integer.BYTES;
@@ -37,7 +37,10 @@ final class Page {
       new Invariant("a page's keys are in ascending order and within its range");
 
   /** This object, the headers of its arrays, and its places in the directory and in a list. */
-  private static final int OVERHEAD_BYTES = 176;
+  private static final int OVERHEAD_BYTES = 184;
+
+  /** Compared as unsigned, later than every other timestamp. */
+  private static final long TOO_NEW = -1L;
 
   final int table;
 
@@ -47,12 +50,21 @@ final class Page {
   /** The first key after the range; null at the end of the table. */
   final byte[] high;
 
-  final long timestamp;
   final int[] frames;
-  final int count;
-  final int keyBytes;
-  final int valueBytes;
-  private final long firstHead;
+  long timestamp;
+  int count;
+  int keyBytes;
+  int valueBytes;
+  private long firstHead;
+
+  /** The page in the directory: this one, or the one of which this is a view. */
+  final Page owner;
+
+  /** Odd during a rewrite. */
+  private volatile int sequence;
+
+  /** In a view, the sequence number of its owner when it was taken. */
+  private int seen;
 
   /** The epoch of {@link Pages} in which it was last read; a lost update does no harm. */
   int lastUse;
@@ -64,6 +76,7 @@ final class Page {
 
   /** The page for the first entries of a run, which have yet to be written to its frames. */
   Page(int table, KeyRange range, long timestamp, Run run, int count, int[] frames) {
+    this.owner = this;
     this.table = table;
     this.low = range.low();
     this.high = range.high();
@@ -80,6 +93,48 @@ final class Page {
     if (Invariant.THOROUGH) {
       checkKeys(run);
     }
+  }
+
+  private Page(Page owner) {
+    this.owner = owner;
+    this.table = owner.table;
+    this.low = owner.low;
+    this.high = owner.high;
+    this.frames = owner.frames;
+    this.seen = owner.sequence;
+    copyHeader(owner);
+    VarHandle.acquireFence();
+    if ((seen & 1) == 1 || seen != owner.sequence) {
+      timestamp = TOO_NEW;
+    }
+  }
+
+  /**
+   * A copy whose fields no rewrite changes; null for null. During a rewrite it is too new for any
+   * reader.
+   */
+  static Page view(Page page) {
+    return page == null ? null : new Page(page);
+  }
+
+  private void copyHeader(Page from) {
+    timestamp = from.timestamp;
+    count = from.count;
+    keyBytes = from.keyBytes;
+    valueBytes = from.valueBytes;
+    firstHead = from.firstHead;
+  }
+
+  /**
+   * Becomes a page that was made for the same range and frames; under the lock of {@link Pages}.
+   */
+  void rewrite(Page next, Run run, Frames memory) {
+    int before = sequence;
+    sequence = before + 1;
+    VarHandle.storeStoreFence();
+    copyHeader(next);
+    run.write(this, memory);
+    sequence = before + 2;
   }
 
   /** Checks the order of its keys, which are the first of that run. */
@@ -113,17 +168,18 @@ final class Page {
     VarHandle.storeStoreFence();
   }
 
+  /** Whether it is evicted, or a view of a page that has been rewritten since. */
   boolean isEvicted() {
-    return evicted;
+    return owner.evicted || (owner != this && owner.sequence != seen);
   }
 
   /**
    * Validates an optimistic read: whether all that this thread has read from the frames so far was
-   * this page's. The fence keeps those reads before that of the flag.
+   * this page's. The fence keeps those reads before those of flag and sequence number.
    */
   boolean isIntact() {
     VarHandle.acquireFence();
-    boolean intact = !evicted;
+    boolean intact = !isEvicted();
     OptimisticReads.onValidation(intact);
     return intact;
   }

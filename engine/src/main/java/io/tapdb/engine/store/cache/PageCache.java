@@ -58,7 +58,7 @@ public final class PageCache implements RecordCache {
   public byte[] get(Source source, int table, byte[] key, long upTo) {
     while (true) {
       Directory directory = pages.of(table);
-      Page page = directory.at(key, false);
+      Page page = Page.view(directory.at(key, false));
       if (page == null || !shows(page, upTo)) {
         misses.increment();
         return page == null ? missed(source, table, key, directory) : source.read(table, key);

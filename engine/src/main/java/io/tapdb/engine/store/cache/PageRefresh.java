@@ -9,8 +9,9 @@ import io.tapdb.invariant.Invariant;
 import java.util.Arrays;
 
 /**
- * Applies one flush to the pages of one table. A page with changes is written anew, and split if it
- * has grown too large. So what is cached stays cached under any load of writes.
+ * Applies one flush to the pages of one table. A page with changes is written anew, in place if it
+ * can be, and split if it has grown too large. So what is cached stays cached under any load of
+ * writes.
  */
 final class PageRefresh {
   private static final Invariant NO_STALE_PAGE = new Invariant("a flush leaves no stale page");
@@ -49,10 +50,12 @@ final class PageRefresh {
         skipTo(directory.gapAt(key, false).high());
       } else if (before.read(page, pages.frames)) {
         OptimisticReads.checkValidated(page);
-        pages.remove(page);
+
         // after a flush that has failed late, a page may have its patches already
         if (page.timestamp != timestamp) {
           merge();
+        } else {
+          pages.remove(page);
         }
       }
     }
@@ -120,12 +123,16 @@ final class PageRefresh {
       cutWhileLong();
     }
     after.add(before, passed, before.count());
-    finish(page.high);
+    boolean isWhole = low == page.low && after.fits(after.count(), maxBytes);
+    if (!isWhole || !pages.rewrite(page, timestamp, after)) {
+      finish(page.high);
+    }
   }
 
   /** Many new entries in a row fill whole pages, which nobody has asked for and evict nothing. */
   private void cutWhileLong() {
     while (after.count() > 1 && after.pageBytes(after.count()) > 2 * maxBytes) {
+      pages.remove(page);
       int entries = fitting(CachePolicy.fillBytes(table));
       if (low == page.low || pages.hasRoom()) {
         keep(entries, after.key(entries), low == page.low);
@@ -138,6 +145,7 @@ final class PageRefresh {
 
   /** Splits what is left in the middle, so that both pages have room to grow. */
   private void finish(byte[] high) {
+    pages.remove(page);
     while (!after.fits(after.count(), maxBytes)) {
       int entries = fitting(Math.min(maxBytes, after.pageBytes(after.count()) / 2));
       keep(entries, after.key(entries), true);

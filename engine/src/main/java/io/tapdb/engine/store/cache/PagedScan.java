@@ -168,7 +168,7 @@ final class PagedScan implements EntryCursor {
     byte[] position = reverse ? rest.high() : rest.low();
     while (copied == null || !Keys.has(copied, position, reverse)) {
       Directory directory = cache.pages.of(table);
-      withValues = directory.at(position, reverse);
+      withValues = Page.view(directory.at(position, reverse));
       copied = null;
       if (withValues == null) {
         KeyRange gap = directory.gapAt(position, reverse);

@@ -60,8 +60,8 @@ final class Pages {
 
   void touch(Page page) {
     int now = epoch;
-    if (page.lastUse != now) {
-      page.lastUse = now;
+    if (page.owner.lastUse != now) {
+      page.owner.lastUse = now;
     }
   }
 
@@ -165,6 +165,22 @@ final class Pages {
         evictions++;
       }
     }
+  }
+
+  /**
+   * Gives a page the entries of a run, in place. New objects for each page that a flush changes
+   * would fill the old generation.
+   *
+   * @return false if it is evicted, or they need another number of frames
+   */
+  synchronized boolean rewrite(Page page, long timestamp, Run run) {
+    if (page.isEvicted()
+        || Math.ceilDiv(run.pageBytes(run.count()), Frames.BYTES) != page.frames.length) {
+      return false;
+    }
+    page.rewrite(
+        new Page(page.table, page.range(), timestamp, run, run.count(), page.frames), run, frames);
+    return true;
   }
 
   private Page victim() {
