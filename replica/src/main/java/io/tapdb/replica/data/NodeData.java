@@ -7,18 +7,14 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EngineSettings;
-import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.searchindex.SearchCounts;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStoreImport;
-import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
-import io.tapdb.engine.write.Transactions;
-import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSpace;
@@ -95,14 +91,7 @@ public final class NodeData {
     this.scrubs = new ScrubRecord(ports);
     this.lineage = new Lineage(ports);
     long heap = settings.heapBytes();
-    long maxHeap = heap + settings.limits().borrowableBytes();
-    this.engineSettings =
-        new EngineSettings(
-            StoreSettings.ofHeap(heap),
-            Transactions.Settings.ofHeap(maxHeap, rules),
-            CatalogMemory.ofHeap(accounts.node(), heap),
-            WriteAccounts.ofHeap(
-                maxHeap, accounts.operations(), accounts.transactions(), accounts.reserve()));
+    this.engineSettings = settings.engine(accounts, rules);
     this.search =
         new SearchIndexes.Setup(
             ports.stores().searchFiles(),

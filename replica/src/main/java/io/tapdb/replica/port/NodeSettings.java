@@ -2,6 +2,12 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.election.config.MemberList;
+import io.tapdb.engine.EngineSettings;
+import io.tapdb.engine.catalog.CatalogMemory;
+import io.tapdb.engine.store.StoreSettings;
+import io.tapdb.engine.write.TransactionRules;
+import io.tapdb.engine.write.Transactions;
+import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.OplogSettings;
 import java.util.Map;
 
@@ -76,6 +82,17 @@ public record NodeSettings(
         parameters,
         other,
         members);
+  }
+
+  /** The settings of its engine, whose own accounts this adds to those of the node. */
+  public EngineSettings engine(NodeMemory accounts, TransactionRules rules) {
+    long maxHeap = heapBytes + limits.borrowableBytes();
+    return new EngineSettings(
+        StoreSettings.ofHeap(heapBytes),
+        Transactions.Settings.ofHeap(maxHeap, rules),
+        CatalogMemory.ofHeap(accounts.node(), heapBytes),
+        WriteAccounts.ofHeap(
+            maxHeap, accounts.operations(), accounts.transactions(), accounts.reserve()));
   }
 
   /** Whether the node was started as a member of a set. */

@@ -26,6 +26,9 @@ final class LoanPolicy {
   /** Loans are multiples of this, since the cache looks at all its pages to shrink. */
   static final long STEP_BYTES = 16 << 20;
 
+  /** Never lent, so that the busiest pages of a small node stay cached. */
+  static final long MIN_CACHE_BYTES = 48 << 20;
+
   static final long REPAY_MILLIS = 5000;
   static final long MIN_RECALL_MILLIS = 30_000;
   static final long MAX_RECALL_MILLIS = 32 * MIN_RECALL_MILLIS;
@@ -97,7 +100,8 @@ final class LoanPolicy {
 
   private long needed(Sample now) {
     long excess = now.heapBytes() + now.memtableBytes() - baseBytes;
+    long kept = Math.max(cacheBytes / 8, MIN_CACHE_BYTES);
     long steps = Math.ceilDiv(excess, STEP_BYTES);
-    return Math.clamp(steps * STEP_BYTES, 0, cacheBytes - cacheBytes / 8);
+    return Math.clamp(steps * STEP_BYTES, 0, Math.max(0, cacheBytes - kept));
   }
 }

@@ -17,6 +17,7 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.RecordCache;
 import io.tapdb.engine.store.Snapshot;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,12 @@ class PageCacheTest {
   private void load(int table, int count, int length) throws IOException {
     scene.write(table, 0, count, length);
     scene.flush();
+  }
+
+  private static void scramble(ByteBuffer buffer, SplittableRandom random) {
+    byte[] noise = new byte[buffer.capacity()];
+    random.nextBytes(noise);
+    buffer.put(0, noise);
   }
 
   private long readAtRandom(int table, int keys, int reads) {
@@ -66,7 +73,7 @@ class PageCacheTest {
     for (int round = 0; round < 40; round++) {
       readAtRandom(RECORDS, FILLING / 2, 100 + round);
       long bytes = random.nextInt(CACHE_BYTES * 3 / 4);
-      scene.cache.resize(bytes).forEach(unneeded -> random.nextBytes(unneeded.array()));
+      scene.cache.resize(bytes).forEach(unneeded -> scramble(unneeded, random));
       scene.cache.checkInvariants();
       scene.write(RECORDS, round, round + 20, LENGTH);
       scene.flush();
@@ -95,7 +102,7 @@ class PageCacheTest {
         large
             .cache
             .resize(random.nextInt(4 * CACHE_BYTES))
-            .forEach(unneeded -> random.nextBytes(unneeded.array()));
+            .forEach(unneeded -> scramble(unneeded, random));
       }
       reader.join();
     }
