@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.commands.TestNode;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,25 @@ class AggregateCommandTest {
     assertThat(node.ok("{aggregate: 'none', pipeline: [], cursor: {}}").toString())
         .isEqualTo(
             "{\"cursor\": {\"firstBatch\": [], \"id\": 0, \"ns\": \"test.none\"}, \"ok\": 1.0}");
+  }
+
+  @Test
+  void aReplacedFieldOfALongDocumentKeepsItsPlace() {
+    node.fill("c", 1, 1, "a: 0, b: 2, pad: '" + "x".repeat(300) + "'");
+    for (String stages :
+        List.of(
+            "{$set: {a: 1}}",
+            "{$sort: {pad: 1}}, {$set: {a: 1}}",
+            "{$lookup: {from: 'd', localField: 'b', foreignField: 'b', as: 'a'}}",
+            "{$graphLookup: {from: 'd', startWith: 1, connectFromField: 'b', connectToField: 'b', as: 'a'}}",
+            "{$setWindowFields: {output: {a: {$sum: '$b'}}}}")) {
+      Doc reply =
+          node.ok(
+              "{aggregate: 'c', cursor: {}, pipeline: ["
+                  + stages
+                  + ", {$project: {_id: 0, a: 1, b: 1}}]}");
+      assertThat(reply.toString()).as(stages).containsSubsequence("{\"a\": ", "\"b\": 2}");
+    }
   }
 
   @Test

@@ -322,7 +322,7 @@ public final class Planner {
     return new Access(
         NATURAL,
         new CollectionScan(collection, filter, backward, options.tailable(), null)
-            .returning(spec.needed()),
+            .returning(spec.scanned()),
         spec.sort() == null);
   }
 

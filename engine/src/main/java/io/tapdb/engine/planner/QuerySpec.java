@@ -20,6 +20,7 @@ import java.util.Set;
  * @param hint the index to use, {@code {$natural: …}}, or a missing value
  * @param needed the fields of a document that the sort or the consumer uses
  * @param shown those of them that are not only sorted by
+ * @param ordering fields whose order may show in the result, even if their values are replaced
  * @param collation by which the filter and the sort compare strings
  */
 public record QuerySpec(
@@ -29,6 +30,7 @@ public record QuerySpec(
     Value hint,
     Dependencies needed,
     Dependencies shown,
+    Dependencies ordering,
     Collation collation,
     Consumer consumer) {
   /**
@@ -66,6 +68,7 @@ public record QuerySpec(
         hint,
         withSort(consumer.reads(), sort),
         consumer.reads(),
+        consumer.reads(),
         collation,
         consumer);
   }
@@ -97,12 +100,26 @@ public record QuerySpec(
   QuerySpec withFilter(Filter other) {
     return other == filter
         ? this
-        : new QuerySpec(other, sort, skipLimit, hint, needed, shown, collation, consumer);
+        : new QuerySpec(other, sort, skipLimit, hint, needed, shown, ordering, collation, consumer);
   }
 
   /** The same if its consumer only sorts by all other fields than these. */
   public QuerySpec showing(Dependencies fields) {
-    return new QuerySpec(filter, sort, skipLimit, hint, needed, fields, collation, consumer);
+    return new QuerySpec(
+        filter, sort, skipLimit, hint, needed, fields, ordering, collation, consumer);
+  }
+
+  /** The same if the order of these fields may show in the result. */
+  public QuerySpec keepingOrderOf(Dependencies fields) {
+    return new QuerySpec(filter, sort, skipLimit, hint, needed, shown, fields, collation, consumer);
+  }
+
+  /** The fields that a collection scan has to pick. */
+  Dependencies scanned() {
+    Dependencies fields = new Dependencies();
+    fields.addAll(needed);
+    fields.addAll(ordering);
+    return fields;
   }
 
   /** The query for one branch of the filter. */
@@ -119,6 +136,7 @@ public record QuerySpec(
         hint,
         withSort(read, order),
         whole ? read : shown,
+        ordering,
         collation,
         Consumer.of(read));
   }

@@ -110,7 +110,12 @@ public final class ParsedQuery {
                 part.onePerValue(),
                 part.seriesDemand()));
     SearchFilters.of(part.filter()).checkAvailable(spec.needed().metadata());
-    return new ParsedQuery(request, part.filter(), part.sort(), null, spec.showing(part.shown()));
+    return new ParsedQuery(
+        request,
+        part.filter(),
+        part.sort(),
+        null,
+        spec.showing(part.shown()).keepingOrderOf(part.rest().dependencies()));
   }
 
   private static Dependencies reads(Projection projection, KeyRequest keys) {
