@@ -192,6 +192,6 @@ final class DataSet implements AutoCloseable {
   public void close() {
     lane.close();
     catalogs.close();
-    store.close();
+    store.close(lane::runBetweenWrites);
   }
 }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The memory of memtables: numbered chunks of one size, which one {@link Arena} after another uses.
@@ -30,6 +31,7 @@ public final class ChunkPool {
       new Invariant("a chunk is either free or in exactly one arena");
 
   private final int chunksPerSlab;
+  private final IntFunction<ByteBuffer> allocator;
 
   /** Null where a slab has been freed. */
   private final List<ByteBuffer> slabs = new ArrayList<>();
@@ -39,18 +41,31 @@ public final class ChunkPool {
   /** The slabs that have got a chunk back since the last trim. */
   private final BitSet recent = new BitSet();
 
-  private boolean direct;
+  /** Whether slabs come from the heap until one is freed: each failure costs a full collection. */
+  private boolean exhausted;
+
   private long trimmedMillis;
   private volatile long bytes;
+  private volatile long offHeapBytes;
 
   ChunkPool(boolean direct) {
-    this.direct = direct;
-    this.chunksPerSlab = direct ? DIRECT_SLAB_BYTES / CHUNK_BYTES : 1;
+    this(
+        direct ? DIRECT_SLAB_BYTES / CHUNK_BYTES : 1,
+        direct ? ByteBuffer::allocateDirect : ByteBuffer::allocate);
+  }
+
+  ChunkPool(int chunksPerSlab, IntFunction<ByteBuffer> allocator) {
+    this.chunksPerSlab = chunksPerSlab;
+    this.allocator = allocator;
   }
 
   /** The part of this JVM's direct memory that memtables have taken. */
   public static long directBytes() {
-    return DIRECT.bytes();
+    return DIRECT.offHeapBytes();
+  }
+
+  long offHeapBytes() {
+    return offHeapBytes;
   }
 
   /** The size of its slabs. */
@@ -67,19 +82,23 @@ public final class ChunkPool {
     }
     if (slabs.get(slab) == null) {
       slabs.set(slab, allocate(chunksPerSlab * CHUNK_BYTES));
-      bytes += slabs.get(slab).capacity();
+      count(slabs.get(slab), 1);
     }
     taken.set(chunk);
     return chunk;
   }
 
+  private synchronized void count(ByteBuffer slab, long sign) {
+    bytes += sign * slab.capacity();
+    offHeapBytes += slab.isDirect() ? sign * slab.capacity() : 0;
+  }
+
   private ByteBuffer allocate(int size) {
-    if (direct) {
+    if (!exhausted) {
       try {
-        return ByteBuffer.allocateDirect(size);
+        return allocator.apply(size);
       } catch (OutOfMemoryError limitOfDirectMemory) {
-        // each further attempt would cost a full collection
-        direct = false;
+        exhausted = true;
       }
     }
     return ByteBuffer.allocate(size);
@@ -122,7 +141,8 @@ public final class ChunkPool {
       for (int slab = 0; slab < slabs.size(); slab++) {
         if (slabs.get(slab) != null && !recent.get(slab)) {
           idle.add(slabs.set(slab, null));
-          bytes -= idle.getLast().capacity();
+          count(idle.getLast(), -1);
+          exhausted = false;
         }
       }
       recent.clear();

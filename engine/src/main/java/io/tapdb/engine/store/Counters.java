@@ -41,6 +41,19 @@ final class Counters {
     counters.put(recordTable, new Counter(totals));
   }
 
+  /** Loads the stored counts, and the notes of dropped tables that lie among them. */
+  void loadAll(Snapshot stored, DroppedTables dropped) {
+    try (EntryCursor rows = stored.scan(Tables.COUNTERS, KeyRange.ALL, false)) {
+      while (rows.next()) {
+        if (DroppedTables.isNote(rows.key())) {
+          dropped.load(rows.key());
+        } else {
+          load(Tables.table(rows.key()), CollectionTotals.decode(rows.value(), stored.timestamp()));
+        }
+      }
+    }
+  }
+
   /** After the newest entry put; lane only. */
   CollectionTotals put(int recordTable) {
     Counter counter = counters.get(recordTable);

@@ -10,7 +10,8 @@ final class LayerVersions implements SpillStore.Versions {
   private final KeyBloomFilter.Keys passed = new KeyBloomFilter.Keys();
   private int table;
   private EntryCursor keys;
-  private Version version;
+  private VersionChain version;
+  private byte[] value;
 
   LayerVersions(Memtable memtable) {
     this.memtable = memtable;
@@ -19,8 +20,9 @@ final class LayerVersions implements SpillStore.Versions {
 
   @Override
   public boolean next() {
-    if (version != null && version.older != null) {
-      version = version.older;
+    if (version != null && version.older() != null) {
+      version = version.older();
+      value = version.value().get();
       return true;
     }
     while (keys == null || !keys.next()) {
@@ -32,6 +34,7 @@ final class LayerVersions implements SpillStore.Versions {
     }
     version = memtable.versions(table, keys.key());
     passed.add(table, keys.key());
+    value = version.value().get();
     return true;
   }
 
@@ -52,11 +55,11 @@ final class LayerVersions implements SpillStore.Versions {
 
   @Override
   public long timestamp() {
-    return version.timestamp;
+    return version.timestamp();
   }
 
   @Override
   public byte[] value() {
-    return version.value;
+    return value;
   }
 }

@@ -51,6 +51,7 @@ final class Memtable implements Layer {
   private volatile long lastTimestamp;
   private volatile long estimate;
   private volatile boolean hasPatches;
+  private volatile boolean spilled;
 
   /** The blob of the last record, which the two tables of a time series collection share. */
   private int lastRecord;
@@ -69,6 +70,15 @@ final class Memtable implements Layer {
   /** Ends the writes; commit lane only. */
   void seal() {
     sealed = true;
+  }
+
+  /** Notes that a {@link SpilledLayer} has taken its place in the current view. */
+  void noteSpilled() {
+    spilled = true;
+  }
+
+  boolean isSpilled() {
+    return spilled;
   }
 
   /**
@@ -202,7 +212,7 @@ final class Memtable implements Layer {
   }
 
   /** The newest version of a key with all older ones, or null. */
-  Version versions(int table, byte[] key) {
+  VersionChain versions(int table, byte[] key) {
     Section section = sections.get(table);
     return section == null ? null : section.versions(key);
   }

@@ -35,9 +35,10 @@ final class RunSection implements Section {
   }
 
   @Override
-  public Version versions(byte[] key) {
-    return Version.over(
-        later.versions(key), Version.over(run.versionOf(key, timestamp), earlier.versions(key)));
+  public VersionChain versions(byte[] key) {
+    return VersionChain.over(
+        later.versions(key),
+        VersionChain.over(VersionChain.of(run.versionOf(key, timestamp)), earlier.versions(key)));
   }
 
   @Override

@@ -7,11 +7,11 @@ package io.tapdb.engine.store;
  * <p>A read uses a timestamp that was published before it began. What it returns is a copy.
  */
 sealed interface Section permits TreeSection, RunSection {
-  /** The version of the key at that timestamp, without older ones; or null. */
+  /** The version of the key at that timestamp, or null. */
   Version find(byte[] key, long readTimestamp);
 
   /** The newest version of the key with all older ones, or null. */
-  Version versions(byte[] key);
+  VersionChain versions(byte[] key);
 
   /**
    * Adds a version, or replaces the one that the key has at that timestamp; writer only.

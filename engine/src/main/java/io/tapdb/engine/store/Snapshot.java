@@ -104,7 +104,7 @@ public final class Snapshot implements AutoCloseable {
 
   /** Whether this snapshot holds memory that a new one would not. */
   public boolean isOutdated() {
-    return store.currentState() != view.state();
+    return store.currentState() != view.state() || view.hasSpilledMemtable();
   }
 
   /** Whether so much has been read that it may have taken long. */

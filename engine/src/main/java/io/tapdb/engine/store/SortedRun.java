@@ -148,9 +148,7 @@ final class SortedRun {
   /** The entry of a key as a version with that timestamp, or null. */
   Version versionOf(byte[] key, long timestamp) {
     int index = ceiling(key);
-    return index < size && compare(index, key) == 0
-        ? new Version(timestamp, value(index), null)
-        : null;
+    return index < size && compare(index, key) == 0 ? new Version(timestamp, value(index)) : null;
   }
 
   boolean hasPrefix(byte[] prefix) {

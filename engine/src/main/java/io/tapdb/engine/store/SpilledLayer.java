@@ -43,7 +43,7 @@ final class SpilledLayer implements Layer {
     }
     byte[][] found = spilled.find(table, key, readTimestamp);
     // only the value matters to a reader; it was visible at the requested timestamp
-    return found == null ? null : new Version(readTimestamp, found[0], null);
+    return found == null ? null : new Version(readTimestamp, found[0]);
   }
 
   @Override

@@ -308,11 +308,13 @@ public final class StoreMaintenance {
         return false;
       }
     }
-    SpilledLayer spilled = SpilledLayer.of((Memtable) candidate.layer(), spillStore);
+    Memtable memtable = (Memtable) candidate.layer();
+    SpilledLayer spilled = SpilledLayer.of(memtable, spillStore);
     synchronized (store) {
       sealed.replace(candidate, candidate.with(spilled));
       store.renewView();
     }
+    memtable.noteSpilled();
     return true;
   }
 }

@@ -29,7 +29,7 @@ public final class TransactionWriteSet implements Layer {
     Version before =
         tables
             .computeIfAbsent(table, any -> new TreeMap<>(Arrays::compareUnsigned))
-            .put(key, new Version(0, value, null));
+            .put(key, new Version(0, value));
     heapBytes += before == null ? bytes(key, value) : bytes(key, value) - bytes(key, before.value);
   }
 

@@ -51,9 +51,9 @@ final class TreeSection implements Section {
     return version;
   }
 
-  private Version copy(int version, int maxLength, Version older) {
+  private Version copy(int version, int maxLength) {
     byte[] value = Blobs.prefix(arena, arena.getInt(version, VALUE), maxLength);
-    return new Version(arena.getLong(version), value, older);
+    return new Version(arena.getLong(version), value);
   }
 
   @Override
@@ -68,21 +68,22 @@ final class TreeSection implements Section {
   /** The version that a write has given the key, with its value cut to that length; or null. */
   Version peek(byte[] key, long readTimestamp, int maxLength) {
     int version = visible(newest(key), readTimestamp);
-    return version == Arena.NONE ? null : copy(version, maxLength, null);
+    return version == Arena.NONE ? null : copy(version, maxLength);
   }
 
   @Override
-  public Version versions(byte[] key) {
+  public VersionChain versions(byte[] key) {
     List<Integer> newestFirst = new ArrayList<>();
     for (int each = newest(key); each != Arena.NONE; each = arena.getInt(each, OLDER)) {
       newestFirst.add(each);
     }
-    Version written = null;
+    VersionChain written = null;
     for (int each : newestFirst.reversed()) {
-      written = copy(each, Integer.MAX_VALUE, written);
+      int value = arena.getInt(each, VALUE);
+      written = new VersionChain(arena.getLong(each), () -> Blobs.bytes(arena, value), written);
     }
     FilledKeys built = filled;
-    return built == null ? written : Version.over(written, built.find(key));
+    return built == null ? written : VersionChain.over(written, VersionChain.of(built.find(key)));
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -76,27 +77,13 @@ public final class VersionStore implements AutoCloseable {
     this.view = new View(List.of(active), shareStableStore(flushed), views);
     this.maintenance =
         new StoreMaintenance(this, base, scratch, sealed, history, counters, settings.spillBytes());
-    readCounters();
+    try (Snapshot stored = open()) {
+      counters.loadAll(stored, maintenance.droppedTables());
+    }
   }
 
   private View.SharedBase shareStableStore(OpTime flushed) {
     return new View.SharedBase(stableStore.snapshot(), state, flushed.timestamp());
-  }
-
-  private void readCounters() {
-    try (Snapshot snapshot = open()) {
-      try (EntryCursor rows = snapshot.scan(Tables.COUNTERS, KeyRange.ALL, false)) {
-        while (rows.next()) {
-          if (DroppedTables.isNote(rows.key())) {
-            maintenance.droppedTables().load(rows.key());
-          } else {
-            counters.load(
-                Tables.table(rows.key()),
-                CollectionTotals.decode(rows.value(), published.timestamp()));
-          }
-        }
-      }
-    }
   }
 
   RecordCache cache() {
@@ -478,15 +465,24 @@ public final class VersionStore implements AutoCloseable {
   /** Closes the stable store and the spill store. Snapshots must be closed before. */
   @Override
   public void close() {
+    close(Runnable::run);
+  }
+
+  /** The same while the lane may be in a put; it releases the active memtable itself afterwards. */
+  public void close(Executor lane) {
+    Runnable release = () -> {};
     synchronized (this) {
       if (!closed) {
         closed = true;
+        active.retain();
+        release = active::release;
         history.clear().forEach(View::release);
         view.release();
         // takes what the lane still has queued
         active = new Memtable(lastPut.timestamp());
       }
     }
+    lane.execute(release);
     cache.clear();
     spillStore.close();
     stableStore.close();

@@ -106,6 +106,16 @@ final class View {
     return newestFirst;
   }
 
+  /** Whether it keeps a memtable that newer views read from the spill store. */
+  boolean hasSpilledMemtable() {
+    for (Layer layer : newestFirst) {
+      if (layer instanceof Memtable memtable && memtable.isSpilled()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   boolean mayHavePatches() {
     return newestFirst.stream().anyMatch(Layer::mayHavePatches);
   }

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The memory of memtables: what it holds, and when it is used again and freed. */
@@ -68,6 +71,59 @@ class ArenaTest {
       store.maintenance().maintain(200_000);
       assertThat(store.pool().bytes()).isZero();
     }
+  }
+
+  @Test
+  void aSpillOutdatesTheSnapshotsThatKeepItsMemtable() throws IOException {
+    try (VersionStore store = spillingStore()) {
+      write(store, 1);
+      try (Snapshot before = store.open()) {
+        store.seal();
+        store.maintenance().maintain(0);
+        assertThat(store.statistics()).containsEntry("spilledLayers", 1L);
+        assertThat(before.isOutdated()).isTrue();
+      }
+      try (Snapshot after = store.open()) {
+        assertThat(after.isOutdated()).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void aClosedStoreKeepsItsActiveChunksUntilTheLaneIsBetweenWrites() {
+    VersionStore store = spillingStore();
+    write(store, 1);
+    List<Runnable> lane = new ArrayList<>();
+    store.close(lane::add);
+    assertThat(store.pool().take()).isPositive();
+    lane.forEach(Runnable::run);
+    assertThat(store.pool().take()).isZero();
+  }
+
+  @Test
+  void theHeapStandsInForDirectMemoryUntilASlabIsFreed() {
+    AtomicInteger attempts = new AtomicInteger();
+    ChunkPool pool =
+        new ChunkPool(
+            1,
+            size -> {
+              if (attempts.incrementAndGet() == 1) {
+                throw new OutOfMemoryError("no direct memory");
+              }
+              return ByteBuffer.allocateDirect(size);
+            });
+    pool.giveBack(new int[] {pool.take(), pool.take()});
+    assertThat(pool.offHeapBytes()).isZero();
+    pool.trim(ChunkPool.IDLE_MILLIS);
+    pool.trim(2 * ChunkPool.IDLE_MILLIS);
+    assertThat(pool.slab(pool.take()).isDirect()).isTrue();
+    assertThat(pool.offHeapBytes()).isEqualTo(ChunkPool.CHUNK_BYTES);
+  }
+
+  private static VersionStore spillingStore() {
+    StoreSettings settings = new StoreSettings(1 << 20, 1, 1 << 24, 0, 0);
+    return new VersionStore(
+        new HeapStableStore(), new HeapSpillStore(), RecordCache.NONE, settings);
   }
 
   private static void write(VersionStore store, int timestamp) {

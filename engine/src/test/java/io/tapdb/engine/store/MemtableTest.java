@@ -122,10 +122,10 @@ class MemtableTest {
       often.put(table, key, 11, null);
       often.put(table, key, 11, new byte[20]);
       assertThat(often.heapBytes()).as("what was replaced stays in the arena").isGreaterThan(5000);
-      Version newest = often.versions(table, key);
-      assertThat(newest.value).hasSize(20);
-      assertThat(newest.older.value).hasSize(70);
-      assertThat(newest.older.older).isNull();
+      VersionChain newest = often.versions(table, key);
+      assertThat(newest.value().get()).hasSize(20);
+      assertThat(newest.older().value().get()).hasSize(70);
+      assertThat(newest.older().older()).isNull();
     }
   }
 
