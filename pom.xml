@@ -127,7 +127,7 @@
       Tests run as nodes do: with the flags that the launcher has where processors are few, but for the size of the
       heap. LauncherFlagsTest compares the two. Nodes that tests start have their flags from the launcher itself.
     -->
-    <argLine>-Xmx1g -XX:-UsePerfData -XX:+UseParallelGC -XX:MaxTenuringThreshold=3 -XX:InitialTenuringThreshold=3 -XX:MinHeapDeltaBytes=32m -XX:YoungGenerationSizeSupplement=0 -XX:NewSize=96m -XX:MaxNewSize=170m -XX:InitialSurvivorRatio=3 -XX:-UsePSAdaptiveSurvivorSizePolicy -XX:MetaspaceSize=96m -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:-UseCompactObjectHeaders -XX:+UseTransparentHugePages "@${maven.multiModuleProjectDirectory}/dist/src/main/jvm/modules.flags" ${test.jit}</argLine>
+    <argLine>-Xmx1g -XX:-UsePerfData -XX:+UseParallelGC -XX:MaxTenuringThreshold=3 -XX:InitialTenuringThreshold=3 -XX:MinHeapDeltaBytes=32m -XX:YoungGenerationSizeSupplement=0 -XX:SweeperThreshold=40 -XX:NewSize=48m -XX:MaxNewSize=170m -XX:InitialSurvivorRatio=3 -XX:-UsePSAdaptiveSurvivorSizePolicy -XX:MetaspaceSize=96m -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:-UseCompactObjectHeaders -XX:+UseTransparentHugePages "@${maven.multiModuleProjectDirectory}/dist/src/main/jvm/modules.flags" ${test.jit}</argLine>
     <!-- the full tier adds a flag here, but not where a module's tests compute for long -->
     <test.jit>${full.tier.jit}</test.jit>
     <full.tier.jit/>

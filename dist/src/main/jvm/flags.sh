@@ -147,6 +147,8 @@ node_flags() {
   store_flags
   # requests in flight wait in the survivor spaces, so that only what stays is promoted
   has_collector || flags+=(-XX:+UseParallelGC -XX:MaxTenuringThreshold=3 -XX:InitialTenuringThreshold=3 -XX:MinHeapDeltaBytes=32m)
+  # compiling the node's code would otherwise begin a full collection
+  flags+=(-XX:SweeperThreshold=40)
   # these versions would double the young generation at each collection of the start, also in a node that stays idle
   has_collector || ((java_version > 25)) || flags+=(-XX:YoungGenerationSizeSupplement=0)
   return 0

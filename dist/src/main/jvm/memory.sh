@@ -75,8 +75,12 @@ divide_memory() {
   ((connections < 80)) && connections=80
   direct=$((connections + replication))
   cache=$(($1 - runtime - heap - direct))
+  # a part of the base size, but in direct memory; see StoreSettings
+  memtables=$((5 * (heap < 1024 ? heap / 16 : 64)))
+  ${memory_engine:-false} && memtables=0
   # a cache that took all direct memory would leave none to read a file or a socket
-  users_size -XX:MaxDirectMemorySize= && ((size > 0 && cache > size - direct)) && cache=$((size - direct))
+  local others=$((direct + memtables))
+  users_size -XX:MaxDirectMemorySize= && ((size > 0 && cache > size - others)) && cache=$((size - others))
   # only sizes of the user's can leave so little
   ((cache < 32)) && cache=32
   return 0
@@ -85,7 +89,7 @@ divide_memory() {
 # Adds to the flags of a node its sizes, which follow from --memoryMB among these arguments or else from the machine.
 # Fails if that number is too small; the node refuses other bad values.
 with_memory() {
-  local wanted_memory memory_engine total heap direct cache runtime borrowable=0 memtables=0
+  local wanted_memory memory_engine total heap direct cache runtime memtables borrowable=0 set_aside=0
   measure_memory
   find_wanted_memory "$@"
   if [[ $wanted_memory =~ ^(0|[1-9][0-9]{0,7})(%?)$ ]]; then
@@ -113,13 +117,15 @@ with_memory() {
 }
 
 # Lets the heap borrow from the cache, unless the user's flags size it or choose a collector; see LoanPolicy. Sets
-# borrowable to how far it may grow beyond its base size, and memtables to the part of that size that it leaves them.
+# borrowable to how far it may grow beyond its base size, and set_aside to what it leaves to the memtables.
 with_loans() {
-  local sizes='-Xm[nsx]|-XX:(New|MaxNewSize|[A-Za-z]*Heap(Size|FreeRatio)|-UseAdaptiveSizePolicy|[+]DisableExplicitGC)'
+  local switches='-XX:(M(in|ax)HeapFreeRatio|-UseAdaptiveSizePolicy|[+]DisableExplicitGC)'
+  local sizes="-Xm[nsx]|-XX:(New|MaxNewSize|[A-Za-z]*HeapSize)|$switches"
   has_collector || $memory_engine || ((total < min_memory)) && return
   [[ "${TAPDB_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}" =~ $sizes ]] && return
-  # see StoreSettings
-  memtables=$((5 * (heap < 1024 ? heap / 16 : 64)))
+  # the launcher's sizes override those in these variables, but not their switches
+  [[ "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" =~ $switches ]] && return
+  set_aside=$memtables
   borrowable=$(((total / 2 < max_heap ? total / 2 : max_heap) - heap))
   # the block cache lends nothing, and the record cache keeps an eighth
   ((borrowable > cache * 3 / 4 - memtables)) && borrowable=$((cache * 3 / 4 - memtables))
@@ -133,8 +139,7 @@ with_loans() {
 
 # Adds the sizes of the heap's generations, unless the user's flags choose them or a collector.
 with_generations() {
-  # A heap below 512 MiB has small survivor spaces, or the largest values would find no room in it.
-  local survivor=$((heap >= 512 && heap < 1024 ? 32 : heap / 32))
+  local survivor=$((heap / 32))
   # Eden begins as small as the JVM allows, like one survivor space, since an idle node touches all of it.
   local young=$((heap / 3)) first_young=$((3 * survivor)) sizes='-XX:(New|MaxNewSize|MaxHeapSize)|-Xmn'
   if has_collector || [[ ${TAPDB_JAVA_OPTS:-} =~ $sizes || ${_JAVA_OPTIONS:-} == *-Xm* ]] || ((survivor == 0)); then
@@ -148,5 +153,5 @@ with_generations() {
   ((heap < 384)) || flags+=("-Dtapdb.memory.baseMB=$((heap - heap / 24))")
   # The old generation takes memory only as it fills, but begins at its base size. Otherwise each full collection would
   # return it to the system, and the following pauses would wait for new pages.
-  flags+=("-Xms$((heap - memtables - young + first_young))m" "-XX:NewSize=${first_young}m")
+  flags+=("-Xms$((heap - set_aside - young + first_young))m" "-XX:NewSize=${first_young}m")
 }

@@ -267,8 +267,8 @@ become_backup_tool() {
   with_natives "$current"
   with_archive "$classes"
   hide_passwords "$@"
-  # a restore replays transactions as large as a node on this machine accepts, but plans with its usual heap
-  if [[ $1 == restore && "${TAPDB_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}" != *-X[mX]* ]]; then
+  # a restore replays transactions for which a node has borrowed memory, but plans with its usual heap
+  if [[ $1 == restore && ! "${TAPDB_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}" =~ -Xm|HeapSize ]]; then
     measure_memory
     local largest=$((memory / 4 < max_heap ? memory / 4 : max_heap))
     ((largest > heap)) && flags+=("-Dtapdb.memory.borrowableMB=$((largest - heap))") && heap=$largest

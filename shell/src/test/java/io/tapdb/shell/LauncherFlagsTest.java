@@ -257,7 +257,7 @@ class LauncherFlagsTest {
                 .filter(
                     flag ->
                         !flag.matches(
-                            "-XX:([+]ExitOnOutOfMemoryError|Max(New|DirectMemory)Size=.*)"))
+                            "-XX:([+]ExitOnOutOfMemoryError|(New|MaxNew|MaxDirectMemory)Size=.*)"))
                 .toList());
   }
 }

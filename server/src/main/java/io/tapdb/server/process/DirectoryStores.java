@@ -53,8 +53,9 @@ public final class DirectoryStores implements StoreFiles {
     long given = options.cacheMegabytes() << 20;
     this.caches = CacheSizes.of(given > 0 ? given : CacheSizes.DEFAULT_BYTES);
     long pages = options.isVolatile() ? 0 : caches.pageBytes();
+    // the memtables follow the cache, and stay on the heap where no cache can lend to them
     this.cache =
-        hosting.isGuest()
+        hosting.isGuest() || options.isVolatile()
             ? PageCache.onHeap(Math.min(pages, hosting.heapBytes() / 8))
             : PageCache.offHeap(pages, hosting.heapBytes() / 8);
   }

@@ -78,7 +78,7 @@ final class LoanPolicy {
       loan = needed;
       neededAt = now.millis();
     }
-    if (now.heapBytes() > lastHeapBytes + STEP_BYTES || now.chargedBytes() > baseBytes / 8) {
+    if (now.heapBytes() > lastHeapBytes + STEP_BYTES || isBusy(now)) {
       usedAt = now.millis();
     }
     lastHeapBytes = now.heapBytes();
@@ -98,8 +98,14 @@ final class LoanPolicy {
     return new Decision(cacheBytes - loan, recall);
   }
 
+  private boolean isBusy(Sample now) {
+    return now.chargedBytes() > baseBytes / 8;
+  }
+
   private long needed(Sample now) {
-    long excess = now.heapBytes() + now.memtableBytes() - baseBytes;
+    // a loan takes time, and the next collection may promote a whole young generation at once
+    long expected = isBusy(now) ? Math.min(now.chargedBytes(), baseBytes / 3) : 0;
+    long excess = now.heapBytes() + expected + now.memtableBytes() - baseBytes;
     long kept = Math.max(cacheBytes / 8, MIN_CACHE_BYTES);
     long steps = Math.ceilDiv(excess, STEP_BYTES);
     return Math.clamp(steps * STEP_BYTES, 0, Math.max(0, cacheBytes - kept));

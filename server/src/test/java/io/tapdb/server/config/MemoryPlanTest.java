@@ -128,9 +128,9 @@ class MemoryPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1g, 752", "64m, 32", "64G, 2704"})
-  void theCacheLeavesNetworkBuffersTheirPartOfTheUsersDirectMemory(String limit, int cache)
-      throws Exception {
+  @CsvSource({"1g, 512", "64m, 32", "64G, 2704"})
+  void theCacheLeavesNetworkBuffersAndMemtablesTheirPartOfTheUsersDirectMemory(
+      String limit, int cache) throws Exception {
     String users = "TAPDB_JAVA_OPTS=-XX:MaxDirectMemorySize=" + limit + "; ";
     assertThat(run(users + FLAGS, "--memoryMB=4096")).contains("cacheMB=" + cache + " ");
   }

@@ -39,6 +39,13 @@ class LoanPolicyTest {
     assertThat(capacity).isEqualTo(left);
   }
 
+  @ParameterizedTest
+  @CsvSource({"64, 896", "96, 800", "400, 720"})
+  void theCacheLendsAheadOfLargeWork(long charged, long left) {
+    pass(1, 352, 160, charged);
+    assertThat(capacity).isEqualTo(left);
+  }
+
   @Test
   void theCacheDoesNotGrowBetweenTwoFlushes() {
     pass(1, 512, 128, 0);
