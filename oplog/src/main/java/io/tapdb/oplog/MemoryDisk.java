@@ -35,6 +35,7 @@ public final class MemoryDisk implements LogDisk {
   private boolean forceFailed;
   private int forces;
   private String undeletable;
+  private int retired;
 
   private static final class Content {
     byte[] now;
@@ -347,5 +348,16 @@ public final class MemoryDisk implements LogDisk {
   @Override
   public synchronized long usableBytes() {
     return capacity - used();
+  }
+
+  @Override
+  public void retire(String name, LogFile file) throws IOException {
+    retired++;
+    LogDisk.super.retire(name, file);
+  }
+
+  /** The number of files that a real disk would have freed in bursts. */
+  int retired() {
+    return retired;
   }
 }

@@ -170,7 +170,12 @@ final class Segments {
   int deleteDropped() throws IOException {
     int gone = 0;
     for (Segment oldest = dropped.peek(); oldest != null; oldest = dropped.peek()) {
-      disk.retire(SegmentHeader.fileName(oldest.header().number()), oldest.file());
+      // pacing many would keep the caller from flushing and from preparing the next segment
+      if (gone == 0 && dropped.size() == 1) {
+        disk.retire(SegmentHeader.fileName(oldest.header().number()), oldest.file());
+      } else {
+        delete(oldest);
+      }
       dropped.remove(oldest);
       gone++;
     }

@@ -287,4 +287,18 @@ class OplogTest {
       }
     }
   }
+
+  @Test
+  void onlyALoneSegmentIsFreedInBursts() throws IOException {
+    Oplog oplog =
+        Oplog.open(disk, new OplogSettings(48 * 1024, 16 * 1024, 1 << 20, 0), OpTime.NULL);
+    append(oplog, 0, 1000);
+    assertThat(oplog.space().retire(Entries.at(500), Long.MAX_VALUE)).isGreaterThan(1);
+    assertThat(disk.retired()).isZero();
+    int dropped = 0;
+    for (int pin = 501; pin < 1000; pin++) {
+      dropped += oplog.space().retire(Entries.at(pin), Long.MAX_VALUE);
+    }
+    assertThat(disk.retired()).isPositive().isEqualTo(dropped);
+  }
 }

@@ -167,7 +167,7 @@ public final class FileDisk implements LogDisk {
   @Override
   public void retire(String name, LogFile file) throws IOException {
     try (FileChannel last = openIfOnlyLink(directory.resolve(name))) {
-      // readers find the file closed, never cut
+      // the log's readers find the file closed; another process that has it open finds it cut
       LogDisk.super.retire(name, file);
       if (last != null) {
         freeInBursts(last);
