@@ -47,7 +47,8 @@ final class Housekeeping {
             context.clock(),
             context.bugs(),
             context.operations().memory().node(),
-            ports.threads());
+            ports.threads(),
+            ports.workers());
     this.ttl =
         new TtlMonitor(
             data,

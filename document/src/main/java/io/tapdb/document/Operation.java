@@ -30,6 +30,11 @@ public interface Operation {
    */
   default void giveWay() {}
 
+  /** Updates statistics, as soon as it is certain that the work will not begin again. */
+  default void countOnce(Runnable count) {
+    count.run();
+  }
+
   /** Where it charges what grows with its input or with the data, before allocating it. */
   default Reservation memory() {
     return Reservation.UNCOUNTED;

@@ -8,6 +8,8 @@ import io.tapdb.document.Wait;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * An operation on a thread that others need soon. If it runs for more than a few milliseconds it
@@ -26,6 +28,7 @@ public final class ShortOperation implements Operation {
   private final Operation operation;
   private final WorkMeter meter = new WorkMeter(this);
   private final boolean scans;
+  private final List<Runnable> counts;
   private int checks;
   private volatile boolean limited = true;
 
@@ -36,6 +39,7 @@ public final class ShortOperation implements Operation {
   private ShortOperation(Operation operation, boolean scans) {
     this.operation = operation;
     this.scans = scans;
+    this.counts = scans ? new ArrayList<>() : List.of();
     this.checks = scans ? MAX_CHECKS - CHECKS_OF_SCAN : 0;
   }
 
@@ -64,7 +68,19 @@ public final class ShortOperation implements Operation {
 
   /** Removes the limit for the rest of the work. */
   public void removeLimit() {
+    if (scans && limited) {
+      counts.forEach(Runnable::run);
+    }
     limited = false;
+  }
+
+  @Override
+  public void countOnce(Runnable count) {
+    if (scans && limited) {
+      counts.add(count);
+    } else {
+      count.run();
+    }
   }
 
   @Override

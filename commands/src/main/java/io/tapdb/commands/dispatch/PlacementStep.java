@@ -66,14 +66,14 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
             && !invocation.isOnWorker()
             && invocation.transactionUse() == null;
     if (tries) {
-      queueShort(invocation, rest, ShortOperation.scanning(invocation.operation()));
+      queue.runAttempt(
+          invocation, laterTry(invocation, rest, ShortOperation.scanning(invocation.operation())));
     }
     return tries;
   }
 
-  private void queueShort(Invocation invocation, Steps.Rest rest, ShortOperation limited) {
-    queue.runShort(
-        invocation, () -> invocation.guarded(() -> tryShort(invocation, rest, limited, false)));
+  private Runnable laterTry(Invocation invocation, Steps.Rest rest, ShortOperation limited) {
+    return () -> invocation.guarded(() -> tryShort(invocation, rest, limited, false));
   }
 
   private static Placement placement(Invocation invocation) {
@@ -93,7 +93,8 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
       invocation.attempt(null, false);
       invocation.operation().forgetExamined();
       if (memoryOnly && !limited.hasRunOut()) {
-        queueShort(invocation, rest, new ShortOperation(invocation.operation()));
+        queue.runShort(
+            invocation, laterTry(invocation, rest, new ShortOperation(invocation.operation())));
       } else {
         queue.run(invocation, () -> rest.resume(invocation));
       }

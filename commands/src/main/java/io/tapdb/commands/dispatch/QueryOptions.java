@@ -17,7 +17,8 @@ public record QueryOptions(Limits limits, Parameters parameters, ReadConcern con
   /** The options of a query that sees the newest data. */
   public FindRequest.Options newest(boolean allowDiskUse, boolean tailable) {
     return new FindRequest.Options(
-        allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes(allowDiskUse));
+            allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes(allowDiskUse))
+        .withJoinBytes(sortBytes(true));
   }
 
   /** Whether a query may spill to disk. */

@@ -64,6 +64,12 @@ public record RequestQueue(Workers workers) {
     check(threadsFor(invocation).tryExecuteShort(task));
   }
 
+  /** The same for the short try of a query that may be long. */
+  void runAttempt(Invocation invocation, Runnable task) {
+    invocation.operation().waitsFor(Wait.THREAD);
+    check(threadsFor(invocation).tryExecuteAttempt(task));
+  }
+
   private Workers threadsFor(Invocation invocation) {
     return invocation.operation().usesReserve() ? workers.reserve() : workers;
   }

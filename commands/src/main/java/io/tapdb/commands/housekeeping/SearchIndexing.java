@@ -3,11 +3,13 @@ package io.tapdb.commands.housekeeping;
 
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodePorts;
+import io.tapdb.replica.port.Workers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public final class SearchIndexing {
   private final NodeClock clock;
   private final InternalErrors bugs;
   private final NodePorts.Threads threads;
+  private final Workers workers;
   private final AtomicBoolean running = new AtomicBoolean();
   private final Reservation memory;
   private @Nullable Executor thread;
@@ -35,11 +38,13 @@ public final class SearchIndexing {
       NodeClock clock,
       InternalErrors bugs,
       MemoryAccount nodeMemory,
-      NodePorts.Threads threads) {
+      NodePorts.Threads threads,
+      Workers workers) {
     this.data = data;
     this.clock = clock;
     this.bugs = bugs;
     this.threads = threads;
+    this.workers = workers;
     // buffers, overlays, synonyms and one large merge
     this.memory = nodeMemory.child("search", data.heapBytes() / 4).open();
   }
@@ -71,10 +76,13 @@ public final class SearchIndexing {
       return false;
     }
     boolean[] more = {false};
+    Preemption.Scope yielding = workers.yieldUnless(() -> stopped);
     try {
       var unused = data.use(() -> more[0] = data.engine().search().work(clock.millis()));
     } catch (RuntimeException bug) {
       var unused = bugs.errorFor("the indexer of search indexes", bug);
+    } finally {
+      yielding.exit();
     }
     return more[0];
   }

@@ -102,6 +102,25 @@ class LongWorkTest {
     node.threads().holdLongOnes(false);
     node.threads().settle();
     assertThat(slow.reply().get("ok").float64()).isEqualTo(1.0);
+    Doc stats =
+        node.ok("{aggregate: 'c', pipeline: [{$collStats: {queryExecStats: {}}}], cursor: {}}");
+    assertThat(
+            TestNode.at(stats, "cursor.firstBatch.0.queryExecStats.collectionScans.total").int64())
+        .isOne();
+    Doc uses =
+        node.ok(
+            "{aggregate: 'c', pipeline: [{$indexStats: {}}, {$match: {name: 'a'}}], cursor: {}}");
+    assertThat(TestNode.at(uses, "cursor.firstBatch.0.accesses.ops").int64()).isOne();
+  }
+
+  @Test
+  void withoutAThreadTheFirstDocumentIsFound() {
+    node.ok("{find: 'c', limit: 1}");
+    node.threads().holdLongOnes(true);
+    node.threads().exhaust();
+    Pending first = begin("{find: 'c', limit: 1}");
+    node.threads().settle();
+    assertThat(TestNode.at(first.reply(), "cursor.firstBatch.0._id").string()).isEqualTo("small");
   }
 
   @Test

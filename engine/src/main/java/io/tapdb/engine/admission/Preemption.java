@@ -5,8 +5,8 @@ import io.tapdb.document.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How running work reaches the scheduler of its thread. Only the workers of clients have one. On
- * all other threads, such as those of replication, elections and flushes, nothing gives way.
+ * How running work reaches the scheduler of its thread. On threads without one, such as those of
+ * replication and elections, nothing gives way.
  */
 public final class Preemption {
   /** Schedules the task of one thread, which alone calls it. */
@@ -20,6 +20,13 @@ public final class Preemption {
     void countLongWrite(boolean deferred);
   }
 
+  /** The time for which a thread has a scheduler. */
+  public interface Scope {
+    void exit();
+  }
+
+  private static final int ENTRIES_PER_CHECKPOINT = 32;
+
   private static final ThreadLocal<@Nullable Preemption> CURRENT = new ThreadLocal<>();
 
   private final Scheduler scheduler;
@@ -29,13 +36,19 @@ public final class Preemption {
     this.scheduler = scheduler;
   }
 
+  /** Puts this thread, which has no scheduler, under that one. */
+  public static Scope enter(Scheduler scheduler) {
+    CURRENT.set(new Preemption(scheduler));
+    return () -> CURRENT.set(null);
+  }
+
   /** Runs a task on this thread under that scheduler. */
   public static void run(Scheduler scheduler, Runnable task) {
-    CURRENT.set(new Preemption(scheduler));
+    Scope scope = enter(scheduler);
     try {
       task.run();
     } finally {
-      CURRENT.set(null);
+      scope.exit();
     }
   }
 
@@ -50,6 +63,13 @@ public final class Preemption {
     Preemption current = CURRENT.get();
     if (current != null && current.disabled == 0) {
       current.scheduler.checkpoint(operation);
+    }
+  }
+
+  /** A checkpoint at every so many entries of a loop that has no operation. */
+  public static void checkpointAt(int entry) {
+    if (entry % ENTRIES_PER_CHECKPOINT == 0) {
+      checkpoint(Operation.UNSTOPPABLE);
     }
   }
 

@@ -95,4 +95,9 @@ public final class CurrentOperation implements Operation {
   public void tried(long work) {
     current.tried(work);
   }
+
+  @Override
+  public void countOnce(Runnable count) {
+    current.countOnce(count);
+  }
 }

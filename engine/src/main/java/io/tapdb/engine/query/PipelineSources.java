@@ -83,7 +83,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     this.operation = operation;
     this.parsedBytes = resources.parsedBytes();
     this.searchIndexes = resources.search();
-    this.joinTables = new JoinTables(options.sortBytes(), operation.queryMemory());
+    this.joinTables = new JoinTables(options.joinBytes(), operation.queryMemory());
     this.context =
         new StageContext(
             operation, options.sortBytes(), resources.spill(), resources.random(), this);

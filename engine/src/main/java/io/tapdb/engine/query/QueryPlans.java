@@ -56,7 +56,8 @@ public final class QueryPlans {
    */
   QueryPlan toRun(ParsedQuery query, ScanContext context, JoinTables joins) {
     QueryPlan plan = choose(query, context, joins);
-    uses.add(context.collection(), plan.root(), query);
+    CollectionEntry collection = context.collection();
+    context.operation().countOnce(() -> uses.add(collection, plan.root(), query));
     return plan;
   }
 
@@ -104,7 +105,9 @@ public final class QueryPlans {
       throw WouldBlock.INSTANCE;
     }
     QueryPlan plan = QueryPlan.of(candidates.getFirst());
-    return new ScanAttempt(plan, () -> uses.add(context.collection(), plan.root(), query));
+    // without a filter, a scan reads no more than it returns or skips
+    boolean mayScan = query.request().filter().isEmpty() && !query.request().options().tailable();
+    return new ScanAttempt(plan, mayScan, () -> uses.add(context.collection(), plan.root(), query));
   }
 
   /**

@@ -44,17 +44,17 @@ final class ScanAttempt {
   private final Runnable countUses;
   private long bytes;
 
-  ScanAttempt(QueryPlan plan, Runnable countUses) {
-    requireStreaming(plan.root());
+  ScanAttempt(QueryPlan plan, boolean mayScan, Runnable countUses) {
+    requireStreaming(plan.root(), mayScan);
     this.plan = plan;
     this.countUses = countUses;
   }
 
-  private static void requireStreaming(PlanNode node) {
-    if (!STREAMING.contains(node.getClass())) {
+  private static void requireStreaming(PlanNode node, boolean mayScan) {
+    if (!STREAMING.contains(node.getClass()) && !(mayScan && node.scansCollection())) {
       throw WouldBlock.INSTANCE;
     }
-    node.inputs().forEach(ScanAttempt::requireStreaming);
+    node.inputs().forEach(input -> requireStreaming(input, mayScan));
   }
 
   QueryPlan plan() {

@@ -42,6 +42,7 @@ public record FindRequest(
    * @param tailable whether the cursor stays open at the end
    * @param allowScan whether a collection scan is allowed
    * @param sortBytes memory limit of a sort
+   * @param joinBytes memory limit of the hash tables of joins, which a query can do without
    * @param at the state of the data to read
    * @param keys options about index keys and record ids
    * @param collation how strings are compared; null for the default of the collection
@@ -52,6 +53,7 @@ public record FindRequest(
       boolean tailable,
       boolean allowScan,
       long sortBytes,
+      long joinBytes,
       ReadAt at,
       KeyRequest keys,
       Collation collation,
@@ -63,30 +65,46 @@ public record FindRequest(
           tailable,
           allowScan,
           sortBytes,
+          sortBytes,
           ReadAt.NEWEST,
           KeyRequest.NONE,
           null,
           QuerySettings.NONE);
     }
 
+    public Options withJoinBytes(long other) {
+      return new Options(
+          allowDiskUse, tailable, allowScan, sortBytes, other, at, keys, collation, settings);
+    }
+
     public Options withAt(ReadAt other) {
       return new Options(
-          allowDiskUse, tailable, allowScan, sortBytes, other, keys, collation, settings);
+          allowDiskUse,
+          tailable,
+          allowScan,
+          sortBytes,
+          joinBytes,
+          other,
+          keys,
+          collation,
+          settings);
     }
 
     public Options withKeys(KeyRequest other) {
       return new Options(
-          allowDiskUse, tailable, allowScan, sortBytes, at, other, collation, settings);
+          allowDiskUse, tailable, allowScan, sortBytes, joinBytes, at, other, collation, settings);
     }
 
     public Options withCollation(Collation other) {
-      return new Options(allowDiskUse, tailable, allowScan, sortBytes, at, keys, other, settings);
+      return new Options(
+          allowDiskUse, tailable, allowScan, sortBytes, joinBytes, at, keys, other, settings);
     }
 
     Options withSettings(QuerySettings other) {
       return other == settings
           ? this
-          : new Options(allowDiskUse, tailable, allowScan, sortBytes, at, keys, collation, other);
+          : new Options(
+              allowDiskUse, tailable, allowScan, sortBytes, joinBytes, at, keys, collation, other);
     }
 
     /**

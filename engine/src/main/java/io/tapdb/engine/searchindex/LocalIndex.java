@@ -4,6 +4,7 @@ package io.tapdb.engine.searchindex;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.syntax.SearchSyntax;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.Snapshot;
@@ -155,7 +156,7 @@ final class LocalIndex {
       failedAt = now;
       guarded(
           () -> {
-            advance(now, shortOfMemory, operation);
+            advance(now, shortOfMemory, yielding(operation));
             tidy(now);
             failure = null;
           });
@@ -167,6 +168,16 @@ final class LocalIndex {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** The indexer's work, which offers its processor unless somebody waits for the lock. */
+  private Operation yielding(Operation indexer) {
+    return () -> {
+      indexer.checkForInterrupt();
+      if (!lock.hasQueuedThreads()) {
+        Preemption.checkpoint(indexer);
+      }
+    };
   }
 
   /** A clock that was set back must not stop the work. */

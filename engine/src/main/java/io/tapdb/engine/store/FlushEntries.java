@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.engine.admission.Preemption;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,7 @@ final class FlushEntries implements StableStore.Entries, AutoCloseable {
   private final Iterator<Integer> tables;
   private final Iterator<Map.Entry<byte[], byte[]>> bookkeeping;
   private int table;
+  private int entries;
   private EntryCursor cursor;
   private Map.Entry<byte[], byte[]> row;
 
@@ -53,6 +55,7 @@ final class FlushEntries implements StableStore.Entries, AutoCloseable {
 
   @Override
   public boolean next() {
+    Preemption.checkpointAt(++entries);
     while (true) {
       if (cursor != null && cursor.next()) {
         return true;

@@ -256,6 +256,11 @@ final class DocumentWrite {
     return WRITE_BYTES + documents + patchBytes() + keyBytes + uniqueBytes + packed;
   }
 
+  /** Size in bytes of what the memtable gets for the record. */
+  int recordBytes() {
+    return patch != null || after == null ? patchBytes() : after.length();
+  }
+
   /** Size in bytes of both versions and of the changed keys. */
   long handledBytes() {
     return bytes + (before == null ? 0 : before.length());

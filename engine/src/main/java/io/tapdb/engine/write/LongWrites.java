@@ -45,7 +45,9 @@ final class LongWrites {
   void submit(WriteJob<?> job) {
     // others may be waiting for the documents of a transaction
     job.isLong =
-        job.transaction == null && AdmissionPolicy.isLongWrite(Preemption.demand(), job.bytes());
+        job.transaction == null
+            && AdmissionPolicy.isLongWrite(
+                Preemption.demand(), job.planned.writes().admissionBytes());
     if (!job.isLong) {
       lane.enqueue(job);
       return;

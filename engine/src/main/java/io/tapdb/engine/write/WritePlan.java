@@ -295,6 +295,13 @@ public final class WritePlan {
     return keyBytes;
   }
 
+  /** The size by which it is a long write. A single document counts by what it logs and puts. */
+  long admissionBytes() {
+    return steps.size() == 1 && steps.getFirst() instanceof DocumentStep only
+        ? Math.max(bytes, only.write().recordBytes() + keyBytes)
+        : handled + keyBytes;
+  }
+
   /** Whether it adds so much to the memtable that it gives way to others when room is short. */
   boolean isLarge() {
     return handled + keyBytes >= LARGE_BYTES;

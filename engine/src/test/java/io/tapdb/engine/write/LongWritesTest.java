@@ -4,6 +4,8 @@ package io.tapdb.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
 import io.tapdb.engine.admission.Demand;
 import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.write.LaneScene.End;
@@ -122,5 +124,22 @@ class LongWritesTest {
     Preemption.run(
         BESIDE_SHORT_WRITES,
         () -> scene.lane.runBetweenWrites(() -> Preemption.checkpoint(Operation.UNSTOPPABLE)));
+  }
+
+  @Test
+  void aSmallChangeOfALargeDocumentIsShort() {
+    String rest = ", p: '" + "x".repeat(200_000) + "'}";
+    Doc before = Json.parse("{_id: 'large', n: 1" + rest);
+    Doc after = Json.parse("{_id: 'large', n: 2" + rest);
+    Doc diff = Json.parse("{u: {n: 2}}");
+    scene.write(plan -> plan.insert(LaneScene.collection(plan), before));
+    insertBehindBacklog();
+    Preemption.run(
+        BESIDE_SHORT_WRITES,
+        () -> {
+          End<Integer> change =
+              scene.write(plan -> plan.update(LaneScene.collection(plan), 1, before, after, diff));
+          assertThat(change.at).isNotNull();
+        });
   }
 }

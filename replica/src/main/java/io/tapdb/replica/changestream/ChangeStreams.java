@@ -141,6 +141,7 @@ public final class ChangeStreams {
         true,
         given.allowScan(),
         given.sortBytes(),
+        given.joinBytes(),
         ReadAt.NEWEST,
         given.keys(),
         given.collation(),

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.message.MemberState;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.KeyRange;
@@ -156,6 +157,7 @@ final class ConsistencyScan {
               || node.clock().nanos() - deadline > 0) {
             throw new TapdbException(ErrorCode.EXCEEDED_TIME_LIMIT, "its read was interrupted");
           }
+          Preemption.checkpoint(Operation.UNSTOPPABLE);
         };
     try {
       return new LocalRangeReader(node).read(request, operation);

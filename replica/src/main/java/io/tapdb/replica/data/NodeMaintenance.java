@@ -3,6 +3,7 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;
@@ -13,6 +14,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.StoreFiles;
+import io.tapdb.replica.port.Workers;
 import java.io.IOException;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,6 +50,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final OplogJournal journal;
   private final NodeLog log;
   private final NodeClock clock;
+  private final Workers workers;
   private final Consumer<Throwable> onFault;
   private final boolean volatileStore;
   private final OplogSizeWarning watermark;
@@ -96,6 +99,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
     this.journal = journal;
     this.log = ports.log();
     this.clock = ports.clock();
+    this.workers = ports.workers();
     this.onFault = ports.onFault();
     this.volatileStore = volatileStore;
     this.watermark = new OplogSizeWarning(log);
@@ -188,6 +192,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       return false;
     }
     pause.endIfDue();
+    Preemption.Scope yielding = workers.yieldUnless(engine.maintenance()::waitsForRoom);
     try {
       boolean worked = work(nowMillis);
       pause.succeeded();
@@ -201,6 +206,8 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       pause.failed(failed, read);
       // layers that cannot be flushed may have to be spilled
       return wasFlushing;
+    } finally {
+      yielding.exit();
     }
   }
 

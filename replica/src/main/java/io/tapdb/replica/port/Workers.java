@@ -2,7 +2,9 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.engine.admission.AdmissionState;
+import io.tapdb.engine.admission.Preemption;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Threads for work that may wait for the disk or take long, and a timer; provided by the process.
@@ -25,6 +27,19 @@ public interface Workers extends Executor {
   /** The same for a request that is likely to be short; it does not queue behind the others. */
   default boolean tryExecuteShort(Runnable task) {
     return tryExecute(task);
+  }
+
+  /** The same for the short try of a query that may be long; it delays no other kind of task. */
+  default boolean tryExecuteAttempt(Runnable task) {
+    return tryExecuteShort(task);
+  }
+
+  /**
+   * Has the calling thread, which is no worker, offer its processor to short requests at its
+   * checkpoints, except while its work is urgent.
+   */
+  default Preemption.Scope yieldUnless(BooleanSupplier urgent) {
+    return () -> {};
   }
 
   /** Runs a later part of a request that may be long, and has attained so much service. */

@@ -2,11 +2,13 @@
 package io.tapdb.server.process;
 
 import io.tapdb.engine.admission.AdmissionState;
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.replica.port.Workers;
 import io.tapdb.server.process.PoolGrowth.Sizes;
 import io.tapdb.server.process.WorkerPool.Sharing;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,6 +32,9 @@ final class NodeWorkers implements Workers {
   private final WorkerPool requests;
   private final WorkerPool brief;
   private final WorkerPool packers;
+
+  /** Apart from the short requests, among which the commit lane is handed over. */
+  private final WorkerPool attempts;
 
   /**
    * One thread, so that the requests of a closed socket leave the processors to the event loops.
@@ -64,6 +69,14 @@ final class NodeWorkers implements Workers {
         new WorkerPool(
             prefix + "brief-",
             new Sizes(threads, threads, maxThreads),
+            ofBrief,
+            state,
+            queue,
+            onFault);
+    this.attempts =
+        new WorkerPool(
+            prefix + "brief-try-",
+            new Sizes(few, threads, threads),
             ofBrief,
             state,
             queue,
@@ -120,6 +133,16 @@ final class NodeWorkers implements Workers {
   }
 
   @Override
+  public boolean tryExecuteAttempt(Runnable task) {
+    return attempts.tryExecute(task);
+  }
+
+  @Override
+  public Preemption.Scope yieldUnless(BooleanSupplier urgent) {
+    return Preemption.enter(new YieldingScheduler(admission(), urgent));
+  }
+
+  @Override
   public void executeLong(Runnable task, long serviceNanos) {
     requests.executeLong(task, serviceNanos);
   }
@@ -173,6 +196,6 @@ final class NodeWorkers implements Workers {
   }
 
   private Stream<WorkerPool> pools() {
-    return Stream.of(requests, brief, packers, stopped);
+    return Stream.of(requests, brief, attempts, packers, stopped);
   }
 }

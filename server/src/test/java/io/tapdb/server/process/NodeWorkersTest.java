@@ -88,6 +88,7 @@ class NodeWorkersTest {
       workers.tryExecute(end::join);
       workers.executeLong(end::join, 0);
       workers.executeStopped(end::join);
+      workers.tryExecuteAttempt(end::join);
     }
     runs(workers::tryExecuteShort);
     runs(task -> workers.schedule(1, task));
@@ -110,5 +111,16 @@ class NodeWorkersTest {
       workers.reserve().tryExecute(end::join);
     }
     runs(task -> workers.reserve().schedule(1, task));
+  }
+
+  @Test
+  void backgroundWorkConsidersYieldingUnderDemand() {
+    Preemption.Scope scope = workers.yieldUnless(() -> end.complete(null));
+    try {
+      compute(Operation.UNSTOPPABLE);
+    } finally {
+      scope.exit();
+    }
+    assertThat(workers.admission().preemptions.sum()).isZero();
   }
 }

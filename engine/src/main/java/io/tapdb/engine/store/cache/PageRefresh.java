@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.cache;
 
+import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.RecordPatch;
@@ -31,6 +32,8 @@ final class PageRefresh {
 
   /** The next changed key; null after the last. */
   private byte[] key;
+
+  private int steps;
 
   PageRefresh(Pages pages, int table, EntryCursor changes, long timestamp) {
     this.pages = pages;
@@ -89,6 +92,7 @@ final class PageRefresh {
   }
 
   private void step() {
+    Preemption.checkpointAt(++steps);
     key = changes.next() ? changes.key() : null;
   }
 
