@@ -5,6 +5,7 @@ import io.tapdb.document.aggregate.OnePerValue;
 import io.tapdb.document.aggregate.Reading;
 import io.tapdb.document.aggregate.SeriesDemand;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.FieldPicker;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.Dependencies;
@@ -111,7 +112,13 @@ public record QuerySpec(
 
   /** The same if the order of these fields may show in the result. */
   public QuerySpec keepingOrderOf(Dependencies fields) {
-    return new QuerySpec(filter, sort, skipLimit, hint, needed, shown, fields, collation, consumer);
+    Dependencies kept = fields;
+    if (fields.paths().size() > FieldPicker.MAX_NAMES) {
+      // no scan picks so many, so a cursor need not hold them
+      kept = new Dependencies();
+      kept.addWhole();
+    }
+    return new QuerySpec(filter, sort, skipLimit, hint, needed, shown, kept, collation, consumer);
   }
 
   /** The fields that a collection scan has to pick. */

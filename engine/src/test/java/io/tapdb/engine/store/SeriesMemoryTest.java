@@ -64,6 +64,9 @@ class SeriesMemoryTest {
       }
     }
     assertThat(rows).isEqualTo(lastId);
+    // the pool keeps the flushed memtable's chunks until they have been idle
+    store.pool().trim(ChunkPool.IDLE_MILLIS);
+    store.pool().trim(2 * ChunkPool.IDLE_MILLIS);
     return store;
   }
 
