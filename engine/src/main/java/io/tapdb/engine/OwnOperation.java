@@ -4,7 +4,7 @@ package io.tapdb.engine;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.WorkMeter;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 
 /**
  * One write that the node makes by itself, with the validators and indexes that users have defined.

@@ -3,7 +3,7 @@ package io.tapdb.commands.housekeeping;
 
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.InternalErrors;

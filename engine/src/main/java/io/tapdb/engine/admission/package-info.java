@@ -2,7 +2,7 @@
 /**
  * Admission control: short requests go first. {@link io.tapdb.engine.admission.AdmissionPolicy} has
  * every rule. The workers apply them through a {@link io.tapdb.engine.admission.RunQueue}, and
- * running work meets them at {@link io.tapdb.engine.admission.Preemption}.
+ * running work meets them at {@link io.tapdb.engine.admission.io.Preemption}.
  */
 @NullMarked
 package io.tapdb.engine.admission;

@@ -4,7 +4,7 @@ package io.tapdb.engine.searchindex;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.syntax.SearchSyntax;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.Snapshot;

@@ -4,7 +4,7 @@ package io.tapdb.engine.write;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.DamagedDataException;

@@ -2,8 +2,8 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.engine.admission.AdmissionPolicy;
-import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.admission.SyncBacklog;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;

@@ -9,7 +9,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.Demand;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CatalogUpdate;
 import io.tapdb.engine.catalog.CollectionEntry;

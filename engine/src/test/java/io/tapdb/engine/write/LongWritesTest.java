@@ -7,7 +7,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.admission.Demand;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.write.LaneScene.End;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.oplog.DiskFullException;

@@ -12,7 +12,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.identity.Action;

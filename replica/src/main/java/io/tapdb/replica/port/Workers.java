@@ -2,7 +2,7 @@
 package io.tapdb.replica.port;
 
 import io.tapdb.engine.admission.AdmissionState;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 

@@ -2,7 +2,7 @@
 package io.tapdb.server.process;
 
 import io.tapdb.engine.admission.AdmissionState;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.replica.port.Workers;
 import io.tapdb.server.process.PoolGrowth.Sizes;
 import io.tapdb.server.process.WorkerPool.Sharing;

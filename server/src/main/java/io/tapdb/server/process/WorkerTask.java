@@ -4,8 +4,8 @@ package io.tapdb.server.process;
 import io.tapdb.document.Operation;
 import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.Demand;
-import io.tapdb.engine.admission.Preemption;
 import io.tapdb.engine.admission.RunQueue;
+import io.tapdb.engine.admission.io.Preemption;
 import java.util.concurrent.locks.LockSupport;
 
 /** A task of a {@link WorkerPool}. At its checkpoints it counts its service, and gives way. */

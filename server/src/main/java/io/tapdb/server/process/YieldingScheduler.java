@@ -5,7 +5,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.AdmissionState;
 import io.tapdb.engine.admission.Demand;
-import io.tapdb.engine.admission.Preemption;
+import io.tapdb.engine.admission.io.Preemption;
 import java.util.function.BooleanSupplier;
 
 /** Schedules a background thread of the node: it offers its processor, but never waits. */

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.engine.admission;
+package io.tapdb.engine.admission.io;
 
 import io.tapdb.document.Operation;
+import io.tapdb.engine.admission.Demand;
 import org.jspecify.annotations.Nullable;
 
 /**
