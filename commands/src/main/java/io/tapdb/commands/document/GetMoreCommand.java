@@ -17,6 +17,8 @@ import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.replica.auth.access.AccessControl;
+import io.tapdb.replica.changestream.ChangeStream;
+import io.tapdb.replica.changestream.Signal;
 import io.tapdb.replica.changestream.StreamErrors;
 import io.tapdb.replica.changestream.WaitingRequests;
 import io.tapdb.replica.data.NodeData;
@@ -104,7 +106,18 @@ public final class GetMoreCommand extends Command {
     int documents =
         batchSize == 0 ? Integer.MAX_VALUE : (int) Math.min(batchSize, Integer.MAX_VALUE);
     long waitUntil = clock.nanos() + 1_000_000 * timeout(arguments, open);
-    fill(invocation, open, documents, waitUntil);
+    long linger = open.cursor() instanceof ChangeStream stream ? waiting.lingerNanos(stream) : 0;
+    if (linger == 0) {
+      fill(invocation, open, documents, waitUntil);
+      return;
+    }
+    waiting
+        .begin(
+            invocation.operation(),
+            Math.min(waitUntil, clock.nanos() + linger),
+            Signal.NONE,
+            () -> invocation.guarded(() -> again(invocation, open, documents, waitUntil)))
+        .park();
   }
 
   @Override

@@ -39,6 +39,12 @@ public final class AdmissionPolicy {
   /** A longer delay has another cause than long writes, and is left to flow control. */
   private static final long SYNC_LIMIT_MILLIS = 1000;
 
+  /** Several times what a reply to a change stream and its next request take of a processor. */
+  private static final long LINGER_NANOS_PER_STREAM = MILLI;
+
+  private static final long MIN_LINGER_NANOS = 10 * MILLI;
+  private static final long MAX_LINGER_NANOS = 100 * MILLI;
+
   /** What long writes leave of the oplog's room while its next segment is being prepared. */
   public static final long LOG_HEADROOM_BYTES = 2 << 20;
 
@@ -118,6 +124,17 @@ public final class AdmissionPolicy {
    */
   public static boolean awaitsSync(long ageMillis, long baseMillis) {
     return ageMillis > baseMillis + SYNC_TARGET_MILLIS && !isLagging(ageMillis);
+  }
+
+  /**
+   * How long a change stream lets events gather for its next batch. Without that, each write would
+   * cost a round trip for every stream that shows it.
+   *
+   * @param fanOut how many streams have shown the same entry as its last batch
+   */
+  public static long lingerNanos(int fanOut, int processors) {
+    long nanos = fanOut * LINGER_NANOS_PER_STREAM / processors;
+    return nanos < MIN_LINGER_NANOS ? 0 : Math.min(nanos, MAX_LINGER_NANOS);
   }
 
   /** Whether a write of that age is no longer waited for. */

@@ -46,6 +46,22 @@ class AdmissionPolicyTest {
       delimiter = '|',
       textBlock =
           """
+          # streams with the same events | processors | milliseconds
+            1                            | 1          | 0
+            19                           | 2          | 0
+            20                           | 2          | 10
+            200                          | 32         | 0
+            5000                         | 2          | 100
+          """)
+  void onlyACrowdOfStreamsLingers(int fanOut, int processors, long millis) {
+    assertThat(AdmissionPolicy.lingerNanos(fanOut, processors)).isEqualTo(millis * MILLI);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           # demand | microseconds | yields | takes turns
             NONE   | 60000000     | false  | false
             READS  | 100          | false  | false

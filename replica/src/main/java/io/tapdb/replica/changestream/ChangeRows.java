@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
@@ -39,6 +40,8 @@ final class ChangeRows implements Rows {
 
   private Iterator<Change> changes = List.<Change>of().iterator();
   private int entryBytes;
+  private AtomicInteger fanOut = new AtomicInteger();
+  private boolean isCounted;
   private Change ending;
   private boolean ended;
   private int entries;
@@ -81,6 +84,15 @@ final class ChangeRows implements Rows {
   /** The same after a batch of events: the token of the last one, while no other entry follows. */
   ResumeToken placeAfterEvents() {
     return lastEvent.timestamp() == place.timestamp() ? lastEvent : place;
+  }
+
+  /** Notes that the last row goes to the client; returns its {@link StableEntry#fanOut}. */
+  AtomicInteger sent() {
+    if (!isCounted) {
+      isCounted = true;
+      fanOut.incrementAndGet();
+    }
+    return fanOut;
   }
 
   /** Whether the last row was the last stable one in the scope. */
@@ -178,6 +190,8 @@ final class ChangeRows implements Rows {
     checked = true;
     changes = entry.changes().iterator();
     entryBytes = entry.entry().length();
+    isCounted &= fanOut.equals(entry.fanOut());
+    fanOut = entry.fanOut();
     return true;
   }
 

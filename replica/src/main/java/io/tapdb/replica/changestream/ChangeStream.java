@@ -10,6 +10,7 @@ import io.tapdb.engine.request.QueryCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
@@ -34,6 +35,9 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
   private volatile boolean registered;
   private boolean endsAlone;
   private boolean isEndDue;
+
+  /** Of the first entry in the last batch, which other streams have had the most time to send. */
+  private AtomicInteger fanOut;
 
   /**
    * Creates the stream.
@@ -81,6 +85,7 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
     form = forms.apply(form);
     rows.begin(form);
     isEndDue = false;
+    fanOut = null;
     int start = array.size();
     int count = 0;
     while (count < batch.documents()) {
@@ -103,11 +108,18 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
       }
       waiting.remove();
       array.add(event);
+      AtomicInteger ofEntry = rows.sent();
+      fanOut = count == 0 ? ofEntry : fanOut;
       place = event.get("_id").doc().detached();
       count++;
     }
     reached = rows.place().timestamp();
     return count;
+  }
+
+  /** How many streams share its last batch; 0 if that was empty, or has left events behind. */
+  public int fanOut() {
+    return fanOut == null || !rows.isAtEnd() ? 0 : fanOut.get();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An oplog entry that can never be rolled back, with the changes that streams show of it. */
 public final class StableEntry {
@@ -15,6 +16,7 @@ public final class StableEntry {
 
   private final OpTime opTime;
   private final Doc entry;
+  private final AtomicInteger fanOut = new AtomicInteger();
   private List<Change> changes;
 
   StableEntry(OpTime opTime, byte[] entry) {
@@ -29,6 +31,11 @@ public final class StableEntry {
   /** The entry as it was logged. */
   public Doc entry() {
     return entry;
+  }
+
+  /** Counts the streams that have sent an event of it; they keep this, but not the entry. */
+  AtomicInteger fanOut() {
+    return fanOut;
   }
 
   /** The changes of users' data in their order, found out once for all streams. */

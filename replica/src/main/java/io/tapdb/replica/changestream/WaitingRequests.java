@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.changestream;
 
+import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.Workers;
@@ -49,6 +50,11 @@ public final class WaitingRequests {
     operation.onStop(wait::call);
     wait.cancelSignal = signal.await(wait::call);
     return wait;
+  }
+
+  /** How long the next request of a stream waits before it looks for events. */
+  public long lingerNanos(ChangeStream stream) {
+    return AdmissionPolicy.lingerNanos(stream.fanOut(), workers.processors());
   }
 
   /** The number of requests that wait. */

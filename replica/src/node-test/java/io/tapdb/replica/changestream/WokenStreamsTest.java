@@ -13,6 +13,7 @@ import io.tapdb.election.message.Position;
 import io.tapdb.replica.ScriptedMembership;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,24 @@ class WokenStreamsTest {
     for (int i = 7; i <= 10; i++) {
       assertThat(ids(events(waiting.get(i).reply()))).containsExactly(String.valueOf(i));
     }
+  }
+
+  @Test
+  void streamsThatShareTheirEventsGatherThemIntoBatches() {
+    List<WatchedNode.Client> crowd = Stream.generate(() -> member.watch("")).limit(50).toList();
+    WatchedNode.Client behind = member.watch("");
+    member.insert("c", "{_id: 1}");
+    crowd.forEach(each -> assertThat(ids(events(each.ask(9).reply()))).containsExactly("1"));
+
+    List<Pending> waiting = crowd.stream().map(each -> each.ask(9)).toList();
+    member.insert("c", "{_id: 2}");
+    member.insert("c", "{_id: 3}");
+
+    assertThat(waiting).noneMatch(Pending::isDone);
+    assertThat(ids(events(behind.ask(1).reply()))).containsExactly("1");
+    assertThat(behind.ask(1).isDone()).as("a stream with a backlog does not wait").isTrue();
+    node.threads().advance(100);
+    waiting.forEach(each -> assertThat(ids(events(each.reply()))).containsExactly("2", "3"));
   }
 
   @ParameterizedTest
