@@ -80,7 +80,10 @@ public final class FieldCursor {
 
   /** Whether the field has this name; cheap when both are ASCII. */
   public boolean nameIs(String name) {
-    int length = nameEnd - nameStart;
+    return nameIs(bytes, nameStart, nameEnd - nameStart, name);
+  }
+
+  static boolean nameIs(byte[] bytes, int nameStart, int length, String name) {
     if (length < name.length()) {
       return false;
     }
@@ -88,7 +91,8 @@ public final class FieldCursor {
       char wanted = name.charAt(i);
       if (wanted > 127) {
         // such a character has several bytes in UTF-8
-        return length > name.length() && name.equals(name());
+        return length > name.length()
+            && name.equals(new String(bytes, nameStart, length, StandardCharsets.UTF_8));
       }
       if (bytes[nameStart + i] != wanted) {
         return false;

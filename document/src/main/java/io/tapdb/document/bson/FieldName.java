@@ -55,30 +55,34 @@ public final class FieldName {
 
   /** Its value among the fields that follow so many bytes of a document. */
   Value valueIn(Doc document, int skipped) {
-    FieldCursor field = new FieldCursor(document, skipped);
-    while (field.next()) {
-      if (isOf(field)) {
-        return field.value();
+    byte[] bytes = document.bytes();
+    int end = document.offset() + document.length() - 1;
+    for (int at = document.offset() + skipped; at < end; ) {
+      int value = Doc.cstringEnd(bytes, at + 1) + 1;
+      int size = FieldCursor.sizeOf(bytes[at], bytes, value);
+      if (isAt(bytes, at + 1, value - at - 2)) {
+        return new Value(bytes[at], bytes, value, size);
       }
+      at = value + size;
     }
     return Value.MISSING;
   }
 
   /** Whether the field has this name. */
   public boolean isOf(FieldCursor field) {
-    byte[] bytes = field.bytes();
-    if (mask == 0 || field.nameStart() > bytes.length - Long.BYTES) {
-      return field.nameIs(text);
+    return isAt(field.bytes(), field.nameStart(), field.nameLength());
+  }
+
+  private boolean isAt(byte[] bytes, int at, int length) {
+    if (mask == 0 || at > bytes.length - Long.BYTES) {
+      return spells(bytes, at, length);
     }
-    return hasHead(bytes, field.nameStart()) && hasRest(field);
+    return (LittleEndian.getLong(bytes, at) & mask) == head
+        && length == text.length()
+        && (length <= Long.BYTES || spells(bytes, at, length));
   }
 
-  private boolean hasHead(byte[] bytes, int at) {
-    return (LittleEndian.getLong(bytes, at) & mask) == head;
-  }
-
-  private boolean hasRest(FieldCursor field) {
-    return field.nameLength() == text.length()
-        && (text.length() <= Long.BYTES || field.nameIs(text));
+  private boolean spells(byte[] bytes, int at, int length) {
+    return FieldCursor.nameIs(bytes, at, length, text);
   }
 }
