@@ -46,7 +46,13 @@ public final class WaitingRequests {
    * @param then how the request continues; it finds out why by itself
    */
   public Wait begin(RunningOperation operation, long deadline, Signal signal, Runnable then) {
-    Wait wait = new Wait(deadline, numbers.getAndIncrement(), then);
+    long begun = clock.nanos();
+    Runnable resume =
+        () -> {
+          operation.waited(clock.nanos() - begun);
+          then.run();
+        };
+    Wait wait = new Wait(deadline, numbers.getAndIncrement(), resume);
     operation.onStop(wait::call);
     wait.cancelSignal = signal.await(wait::call);
     return wait;

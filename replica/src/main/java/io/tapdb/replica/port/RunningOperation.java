@@ -42,6 +42,7 @@ public final class RunningOperation implements Operation {
   private volatile boolean longPoll;
   private volatile Wait awaited = Wait.NOTHING;
   private boolean unprofiled;
+  private long pausedNanos;
   private final FlowWait flow = new FlowWait();
   private final OperationTimes times;
   private final WorkMeter meter = new WorkMeter(this);
@@ -222,6 +223,15 @@ public final class RunningOperation implements Operation {
 
   public boolean isUnprofiled() {
     return unprofiled;
+  }
+
+  /** Notes a wait for a signal; in a long poll, that does not make it a slow operation. */
+  public void waited(long nanos) {
+    pausedNanos += isLongPoll() ? nanos : 0;
+  }
+
+  public long pausedNanos() {
+    return pausedNanos;
   }
 
   /** Removes the deadline, for commands where it only limits how long to wait for data. */

@@ -117,10 +117,11 @@ public final class SlowOperations {
       keysExamined.add(operation.keysExamined());
       documentsExamined.add(operation.documentsExamined());
     }
-    boolean slow = isSlow(nanos);
+    long active = nanos - operation.pausedNanos();
+    boolean slow = isSlow(active);
     boolean verbose = log.verbosity(component(name)) > 0;
     return slow || verbose || profiles.any() || profiles.filter() != null
-        ? look(new OperationRecord(operation, reply, failure, nanos), operation, slow, verbose)
+        ? look(new OperationRecord(operation, reply, failure, active), operation, slow, verbose)
         : null;
   }
 

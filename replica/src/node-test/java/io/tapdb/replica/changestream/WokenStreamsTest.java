@@ -109,6 +109,18 @@ class WokenStreamsTest {
     waiting.forEach(each -> assertThat(ids(events(each.reply()))).containsExactly("2", "3"));
   }
 
+  @Test
+  void waitingForAnEventIsNotSlow() {
+    node.ok("{profile: 1}");
+    Pending waiting = member.watch("").ask(9);
+    node.threads().advance(500);
+
+    member.insert("c", "{_id: 1}");
+
+    assertThat(ids(events(waiting.reply()))).containsExactly("1");
+    assertThat(show(node.ok("{count: 'system.profile'}"), "n")).isEqualTo("0");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
