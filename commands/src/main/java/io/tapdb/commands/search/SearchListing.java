@@ -146,6 +146,7 @@ public record SearchListing(NodeData data, ScatterGather members) {
         .put("progress", version.progress())
         .put("lagSeconds", version.lagSeconds())
         .put("documentsSkipped", version.skipped())
+        .put("leftOut", version.leftOut().describe())
         .put("diskBytes", version.diskBytes())
         .put("segments", version.segments())
         .put("merging", version.merging())

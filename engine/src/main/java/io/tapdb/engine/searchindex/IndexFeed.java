@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.bson.DocWriter;
+import java.util.List;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.store.EntryCursor;
@@ -17,6 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class IndexFeed {
   private static final int ROUND_RECORDS = 512;
   private static final int ROUND_BYTES = 1 << 20;
+  private static final String SWEPT = "swept";
+
   private static final Invariant WATERMARKS_RISE =
       new Invariant("the watermarks of a search index's files only rise");
   private static final Invariant ONLY_STABLE =
@@ -36,6 +40,11 @@ final class IndexFeed {
 
   /** Later records need no fill, as they have rows; 0 until it is known. */
   private volatile long fillEnd;
+
+  /**
+   * The files of 0.8.0 lack the records that were too large, and do not tell which. So all are put once more, which costs little for those that are there. This is the record id that the sweep has reached.
+   */
+  private long swept;
 
   private final AtomicLong skipped = new AtomicLong();
   private long untrimmedRows;
@@ -61,6 +70,7 @@ final class IndexFeed {
     committed = found;
     refreshed = null;
     fillEnd = 0;
+    swept = found == null ? Watermarks.BUILT : note.has(SWEPT) ? note.get(SWEPT).int64() : 0;
     open = true;
     if (isBuilt()) {
       refresh();
@@ -173,12 +183,61 @@ final class IndexFeed {
     advanceTo(new Watermarks(changes.upTo(), watermarks.newest(), Watermarks.BUILT));
   }
 
+  /**
+   * Puts some records again of which the files lack something that they can now take.
+   *
+   * @return whether there is more to do at once
+   */
+  boolean mend(Operation operation) throws IOException {
+    if (!isBuilt()) {
+      return false;
+    }
+    List<Long> lacking = files.mendable(ROUND_RECORDS);
+    if (lacking.isEmpty() && swept == Watermarks.BUILT) {
+      return false;
+    }
+    long at = Math.max(handle.shared().stable(), watermarks.newest());
+    try (Snapshot snapshot = handle.shared().store().openNear(at)) {
+      if (handle.present() == null) {
+        return false;
+      }
+      advanceTo(new Watermarks(watermarks.complete(), snapshot.timestamp(), Watermarks.BUILT));
+      refreshed = null;
+      for (long id : lacking) {
+        put(id, handle.record(snapshot, id), operation);
+      }
+      if (swept != Watermarks.BUILT) {
+        sweep(snapshot, operation);
+      }
+    }
+    return lacking.size() == ROUND_RECORDS || swept != Watermarks.BUILT;
+  }
+
+  private void sweep(Snapshot snapshot, Operation operation) throws IOException {
+    try (EntryCursor records = handle.recordsAfter(snapshot, swept)) {
+      for (int count = 0, bytes = 0; count < ROUND_RECORDS && bytes < ROUND_BYTES; count++) {
+        if (!records.next()) {
+          swept = Watermarks.BUILT;
+          return;
+        }
+        Doc record = new Doc(records.value());
+        offer(Tables.recordId(records.key()), record, operation);
+        swept = Tables.recordId(records.key());
+        bytes += record.length();
+      }
+    }
+  }
+
   private void put(long recordId, Doc record, Operation operation) throws IOException {
+    offer(recordId, record, operation);
+    counts.recordsIndexed.increment();
+  }
+
+  private void offer(long recordId, Doc record, Operation operation) throws IOException {
     operation.checkForInterrupt();
     int bytes = record == null ? 0 : record.length();
     String refusal =
         handle.shared().large().index(bytes, operation, () -> files.put(recordId, record));
-    counts.recordsIndexed.increment();
     if (refusal != null) {
       counts.recordsSkipped.increment();
       if (skipped.incrementAndGet() == 1) {
@@ -208,7 +267,7 @@ final class IndexFeed {
   }
 
   private void makeDurable() throws IOException {
-    files.commit(watermarks.note(handle.index()));
+    files.commit(new DocWriter().copyAll(watermarks.note(handle.index())).put(SWEPT, swept).build());
     committed = watermarks;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import java.util.List;
 import io.tapdb.document.bson.Doc;
 import java.io.IOException;
 
@@ -32,9 +33,12 @@ public interface IndexFiles {
    * Replaces a record.
    *
    * @param record null if it was deleted
-   * @return why the record is left out of the index; usually null
+   * @return what is left out of the record; usually null
    */
   String put(long recordId, Doc record) throws IOException;
+
+  /** Some records that lack a field for which there now is room, and gain it by a {@link #put}. */
+  List<Long> mendable(int most) throws IOException;
 
   /** The state with all that was put; the caller releases it. */
   Searchable refresh() throws IOException;
@@ -53,6 +57,9 @@ public interface IndexFiles {
 
   /** Whether it holds what writing needs, which {@link #rest} frees. */
   boolean isWriting();
+
+  /** Whether writing has left so much on the heap that it should rest even if it is not idle. */
+  boolean needsRest();
 
   /** Frees what only writing needs, after a commit and a refresh. */
   void rest() throws IOException;

@@ -41,6 +41,7 @@ final class LocalIndex {
   private long committedAt;
   private long failedAt;
   private long verifiedAt;
+  private boolean mending;
   private boolean closed;
   private volatile long fedAt;
 
@@ -160,7 +161,7 @@ final class LocalIndex {
             tidy(now);
             failure = null;
           });
-      return behind && failure == null && !closed;
+      return (behind || mending) && failure == null && !closed;
     } catch (DamagedDataException ofTheStore) {
       // it pauses, so that the other indexes get their turns
       fail(new IOException(ofTheStore.getMessage()));
@@ -200,7 +201,11 @@ final class LocalIndex {
       behind = more;
       fedAt = now;
     }
-    if (due || shortOfMemory || (wasBehind && !behind)) {
+    boolean refreshes = due || shortOfMemory || (wasBehind && !behind);
+    if (refreshes || mending) {
+      mending = feed.mend(operation);
+    }
+    if (refreshes) {
       feed.refresh();
       refreshedAt = now;
     }
@@ -212,7 +217,7 @@ final class LocalIndex {
       files.mergeFully();
       mergeWanted = false;
     }
-    if (idle && files.isWriting() && !files.isMerging()) {
+    if (((idle && !mending) || files.needsRest()) && files.isWriting() && !files.isMerging()) {
       rest();
     } else if (files.isWriting() && isDue(committedAt, settings.commitMillis(), now)) {
       commit();
@@ -396,6 +401,7 @@ final class LocalIndex {
           feed.progress(),
           feed.lagSeconds(),
           feed.skipped(),
+          leftOut(state),
           state == null ? 0 : state.diskBytes(),
           state == null ? 0 : state.segments(),
           isMerging(),
@@ -404,6 +410,15 @@ final class LocalIndex {
       if (state != null) {
         state.release();
       }
+    }
+  }
+
+  private LeftOut leftOut(Searchable state) {
+    try {
+      return state == null ? LeftOut.NONE : state.leftOut();
+    } catch (IOException unreadable) {
+      suspect();
+      return LeftOut.NONE;
     }
   }
 

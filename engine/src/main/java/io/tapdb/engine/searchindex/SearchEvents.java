@@ -14,7 +14,7 @@ public interface SearchEvents {
     REBUILDING,
     /** The files cannot be written at present. */
     FAILED,
-    /** The first document since the start is left out of an index. */
+    /** The first document since the start has a field left out of an index. */
     SKIPPED
   }
 

@@ -28,6 +28,9 @@ public interface Searchable {
   /** Whether it has this version of a record, or rightly nothing of it. */
   boolean has(long recordId, Doc record) throws IOException;
 
+  /** What it lacks of its records. */
+  LeftOut leftOut() throws IOException;
+
   /** Passes on the ids of its records, in no order and perhaps several times. */
   void records(LongConsumer each) throws IOException;
 

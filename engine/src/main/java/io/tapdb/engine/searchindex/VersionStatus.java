@@ -9,7 +9,7 @@ import io.tapdb.engine.catalog.SearchIndexEntry;
  * @param failure why its files cannot be written; usually null
  * @param progress how much of its build is done, from 0 to 1
  * @param lagSeconds how far its files are behind the data; queries make up for that
- * @param skipped how often a document was left out since the data were opened
+ * @param skipped how often a document lost a field since the data were opened
  * @param busy whether the indexer has been working on it for a while without catching up
  */
 public record VersionStatus(
@@ -19,6 +19,7 @@ public record VersionStatus(
     double progress,
     long lagSeconds,
     long skipped,
+    LeftOut leftOut,
     long diskBytes,
     int segments,
     boolean merging,

@@ -34,7 +34,7 @@ record SearchLog(NodeLog log) implements SearchEvents {
           log.warn(
               NodeLog.Component.INDEX,
               LOG_SKIPPED,
-              "A document is left out of a search index, because it cannot be indexed",
+              "A field of a document is left out of a search index, because it cannot be indexed",
               facts.put("error", detail));
     }
   }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
+import java.util.function.Function;
+import java.util.Objects;
+import io.tapdb.search.schema.Omissions;
+import org.apache.lucene.index.Term;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -53,17 +57,7 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
         fields.bytes(), fields.offset(), fields.length(), HASH_SEED)[0];
   }
 
-  /** Whether the schema makes anything of a record; Lucene may still refuse that. */
-  boolean hasDocuments(Doc record) {
-    try {
-      return !schema.documents(record).isEmpty();
-    } catch (RuntimeException | StackOverflowError refused) {
-      return false;
-    }
-  }
-
-  private List<Document> block(long recordId, Doc record, long hash) {
-    List<Document> block = schema.documents(record);
+  private static List<Document> identified(List<Document> block, long recordId, long hash) {
     for (Document document : block) {
       RecordField.addTo(document, recordId);
       document.add(new NumericDocValuesField(HASH, hash));
@@ -74,7 +68,7 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
   /** A record as a segment of its own; null if that is left to a writer. */
   SingleReader single(long recordId, Doc record) {
     try {
-      List<Document> block = block(recordId, record, hash(record));
+      List<Document> block = identified(schema.documents(record), recordId, hash(record));
       return block.size() == 1 ? SingleReader.of(block.getFirst(), schema) : null;
     } catch (RuntimeException | StackOverflowError refused) {
       return null;
@@ -82,29 +76,29 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
   }
 
   /**
-   * Writes a record.
+   * Writes a record. If Lucene refuses it, it is written without its fields, and with a note of that.
    *
+   * @param mapper the {@link IndexSchema#mapper} for this writer
    * @param replaces whether the writer may have an earlier version
-   * @return why the record is left out; usually null
+   * @return what is left out of the record; usually null
    */
-  String write(IndexWriter writer, long recordId, Doc record, long hash, boolean replaces)
+  String write(IndexWriter writer, Function<Doc, List<Document>> mapper, long recordId, Doc record, long hash, boolean replaces)
       throws IOException {
-    String refusal = null;
+    Term earlier = replaces ? RecordField.term(recordId) : null;
+    List<Document> block;
     try {
-      List<Document> block = block(recordId, record, hash);
-      if (!block.isEmpty()) {
-        writer.updateDocuments(replaces ? RecordField.term(recordId) : null, block);
-        return null;
-      }
+      block = mapper.apply(record);
+      writer.updateDocuments(earlier, identified(block, recordId, hash));
     } catch (RuntimeException | StackOverflowError refused) {
       if (!writer.isOpen()) {
         throw new IOException(refused);
       }
-      refusal = "_id " + record.get("_id") + ": " + refused.getMessage();
+      block = mapper.apply(Doc.EMPTY);
+      Omissions all = new Omissions();
+      all.add("*", String.valueOf(refused.getMessage()));
+      all.noteIn(block, record);
+      writer.updateDocuments(earlier, identified(block, recordId, hash));
     }
-    if (replaces) {
-      writer.deleteDocuments(RecordField.term(recordId));
-    }
-    return refusal;
+    return Objects.toString(Omissions.noteOf(block), null);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
+import org.apache.lucene.index.MultiReader;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
@@ -32,6 +33,9 @@ public final class LuceneIndex implements IndexFiles {
   /** About what a merge holds for each document, if it builds a graph. */
   private static final long MERGED_DOCUMENT_BYTES = 400;
 
+  /** A writer remembers each field that it has met, so it is closed after so many have gone. */
+  private static final int MAX_DEAD_PATHS = 4096;
+
   private final String name;
   private final Directories directories;
   private final Blocks blocks;
@@ -40,6 +44,10 @@ public final class LuceneIndex implements IndexFiles {
   /** Of these records, the last state may not have the newest version. */
   private final Set<Long> unrefreshed = new HashSet<>();
 
+  /** These records are indexed again even if they are unchanged; null until they are looked for. */
+  private Set<Long> mendable;
+
+  private int deadPaths;
   private Directory directory;
   private DirectoryReader reader;
   private LuceneState state;
@@ -84,7 +92,8 @@ public final class LuceneIndex implements IndexFiles {
           Doc note = directories.has(name) ? CommitNotes.read(directory()) : Doc.EMPTY;
           if (!note.isEmpty()) {
             show(DirectoryReader.open(directory));
-            blocks.schema().opened(fieldNames(reader));
+          } else {
+            recount(new MultiReader());
           }
           committed = note;
           if (state.segments() > 1) {
@@ -95,10 +104,9 @@ public final class LuceneIndex implements IndexFiles {
         });
   }
 
-  private static List<String> fieldNames(IndexReader of) {
-    List<String> names = new ArrayList<>();
-    FieldInfos.getMergedFieldInfos(of).forEach(field -> names.add(field.name));
-    return names;
+  private void recount(IndexReader files) throws IOException {
+    deadPaths += blocks.schema().recount(files);
+    mendable = null;
   }
 
   private Directory directory() throws IOException {
@@ -110,6 +118,7 @@ public final class LuceneIndex implements IndexFiles {
 
   private void show(DirectoryReader next) throws IOException {
     try {
+      recount(next);
       LuceneState shown = LuceneState.of(blocks, next);
       shown.retain();
       state.release();
@@ -143,7 +152,7 @@ public final class LuceneIndex implements IndexFiles {
     boolean isUnknown = unrefreshed.contains(recordId);
     OptionalLong old = isUnknown ? OptionalLong.empty() : state.hashOf(recordId);
     OptionalLong now = record == null ? OptionalLong.empty() : OptionalLong.of(blocks.hash(record));
-    if (!isUnknown && old.equals(now)) {
+    if (!isUnknown && old.equals(now) && (mendable == null || !mendable.contains(recordId))) {
       return null;
     }
     unrefreshed.add(recordId);
@@ -151,10 +160,21 @@ public final class LuceneIndex implements IndexFiles {
     if (record == null) {
       open.deleteDocuments(RecordField.term(recordId));
     } else {
-      refusal = blocks.write(open, recordId, record, now.getAsLong(), isUnknown || old.isPresent());
+      refusal = blocks.write(open, blocks.schema().mapper(/* overlay= */ false), recordId, record, now.getAsLong(), isUnknown || old.isPresent());
     }
     bufferBytes = open.ramBytesUsed() + (long) ID_BYTES * unrefreshed.size();
     return refusal;
+  }
+
+  @Override
+  public List<Long> mendable(int most) throws IOException {
+    if (!unrefreshed.isEmpty() || reader == null) {
+      refresh().release();
+    }
+    if (mendable == null) {
+      mendable = Failures.guard(() -> blocks.schema().mendable(reader, most));
+    }
+    return List.copyOf(mendable);
   }
 
   @Override
@@ -241,7 +261,13 @@ public final class LuceneIndex implements IndexFiles {
   }
 
   @Override
+  public boolean needsRest() {
+    return deadPaths > MAX_DEAD_PATHS;
+  }
+
+  @Override
   public void rest() {
+    deadPaths = 0;
     IndexWriter open = writer;
     writer = null;
     if (open != null) {

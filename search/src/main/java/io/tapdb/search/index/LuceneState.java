@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
+import io.tapdb.engine.searchindex.LeftOut;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
@@ -57,6 +59,9 @@ final class LuceneState implements Searchable {
 
   /** Made for the first search. */
   private volatile IndexReader reader;
+
+  /** Gathered when it is first asked for. */
+  private volatile LeftOut leftOut;
 
   private LuceneState(
       Blocks blocks, DirectoryReader files, long diskBytes, List<Segment> segments) {
@@ -176,10 +181,19 @@ final class LuceneState implements Searchable {
   @Override
   public boolean has(long recordId, Doc record) throws IOException {
     OptionalLong hash = hashOf(recordId);
-    return hash.isPresent()
-        ? hash.getAsLong() == blocks.hash(record)
-        : !blocks.hasDocuments(record)
-            || Segment.onHeap(blocks, new TreeMap<>(Map.of(recordId, record))) == null;
+    if (hash.isPresent()) {
+      return hash.getAsLong() == blocks.hash(record);
+    }
+    // until they are swept, the files of 0.8.0 have nothing of a record beyond the bounds
+    return empty(blocks).with(new TreeMap<>(Map.of(recordId, record))).leftOut().documents() > 0;
+  }
+
+  @Override
+  public LeftOut leftOut() throws IOException {
+    if (leftOut == null) {
+      leftOut = Failures.guard(() -> Omissions.in(segments.stream().map(Segment::masked).toList()));
+    }
+    return leftOut;
   }
 
   @Override

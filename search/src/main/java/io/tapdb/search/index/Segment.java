@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
+import org.apache.lucene.document.Document;
+import java.util.function.Function;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
@@ -51,6 +53,8 @@ record Segment(
   /** The readers of a segment on the heap, besides its files. */
   private static final int READER_BYTES = 8 << 10;
 
+  private static final long FIELD_BYTES = 512;
+
   /** For a larger record, analysing it again later costs more than a writer does. */
   private static final int MAX_SINGLE_BYTES = 16 << 10;
 
@@ -90,10 +94,11 @@ record Segment(
             .setRAMBufferSizeMB(IndexWriterConfig.DISABLE_AUTO_FLUSH);
     // nothing on the heap has to be closed; the collector frees it
     IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(NoLockFactory.INSTANCE), config);
+    Function<Doc, List<Document>> mapper = blocks.schema().mapper(/* overlay= */ true);
     long bytes = 0;
     for (Map.Entry<Long, Doc> each : records.entrySet()) {
       Doc record = each.getValue();
-      var unused = blocks.write(writer, each.getKey(), record, blocks.hash(record), false);
+      var unused = blocks.write(writer, mapper, each.getKey(), record, blocks.hash(record), false);
       bytes += record.length();
     }
     List<LeafReaderContext> leaves = DirectoryReader.open(writer).leaves();
@@ -101,7 +106,8 @@ record Segment(
       return null;
     }
     SegmentReader only = (SegmentReader) leaves.getFirst().reader();
-    return of(only, records, bytes, READER_BYTES + bytes + only.getSegmentInfo().sizeInBytes());
+    long readers = READER_BYTES + FIELD_BYTES * only.getFieldInfos().size();
+    return of(only, records, bytes, readers + bytes + only.getSegmentInfo().sizeInBytes());
   }
 
   /** Indexes one small record without a writer; null if it needs one. */

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.schema;
 
+import java.util.function.Function;
+import org.apache.lucene.index.IndexReader;
+import java.util.Set;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
@@ -20,17 +23,34 @@ import org.apache.lucene.search.similarities.Similarity;
  */
 public interface IndexSchema extends AutoCloseable {
   /**
-   * The documents of a record as one block: embedded ones first, the root last; or none. The caller
-   * adds the {@link RecordField} to each. The result depends on nothing but the record, and a name
-   * always has the same type of field. If this or Lucene throws, the record is left out.
+   * The documents of a record as one block: embedded ones first, the root last. The caller
+   * adds the {@link RecordField} to each. A name always has the same type of field. Fields beyond the bounds are noted as {@link Omissions}. If this or Lucene throws, all fields are left out.
    */
   List<Document> documents(Doc record);
 
   /**
-   * Tells the names of the fields that an index has when it is opened, before any record is mapped.
-   * A schema that bounds its fields goes on from there.
+   * Makes the {@link #documents} of records that share a bound on their fields. Used by one thread at a time.
+   *
+   * @param overlay whether they go into one segment on the heap, and not into the files
    */
-  default void opened(Collection<String> fieldNames) {}
+  default Function<Doc, List<Document>> mapper(boolean overlay) {
+    return this::documents;
+  }
+
+  /**
+   * Counts the fields of the live documents against the bound, and no others.
+   *
+   * @param files has all records that were mapped for the files
+   * @return how many paths no longer count
+   */
+  default int recount(IndexReader files) throws IOException {
+    return 0;
+  }
+
+  /** Some records that lack a field for which there is room since the last {@link #recount}. */
+  default Set<Long> mendable(IndexReader files, int most) throws IOException {
+    return Set.of();
+  }
 
   /** The analyzer for writing. */
   Analyzer analyzer();

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.search.text.field.DeadFields;
+import java.util.function.Function;
+import org.apache.lucene.index.IndexReader;
+import io.tapdb.search.text.field.LivePaths;
+import java.util.Set;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
@@ -42,7 +47,9 @@ import org.apache.lucene.search.similarities.Similarity;
 public final class TextSchema implements IndexSchema {
   private final TextDefinition definition;
   private final Translator.Index index;
-  private final DynamicPaths dynamicPaths;
+
+  /** The dynamic paths of the files. */
+  private volatile DynamicPaths dynamicPaths = DynamicPaths.of(Set.of());
 
   private final Analyzer analyzer = new FieldAnalyzer();
   private final Similarity similarity = new FieldSimilarity();
@@ -55,18 +62,34 @@ public final class TextSchema implements IndexSchema {
             new Analyzers(definition.analyzers()),
             new Levels(definition),
             new VectorFields(definition.vectors()));
-    dynamicPaths = new DynamicPaths(definition);
-  }
-
-  @Override
-  public void opened(Collection<String> fieldNames) {
-    dynamicPaths.adopt(fieldNames);
   }
 
   @Override
   public List<Document> documents(Doc record) {
-    return new RecordMapper(definition, index.analyzers(), dynamicPaths, index.vectors())
-        .map(record, analyzer);
+    return map(record, dynamicPaths.forOverlay());
+  }
+
+  @Override
+  public Function<Doc, List<Document>> mapper(boolean overlay) {
+    DynamicPaths own = overlay ? dynamicPaths.forOverlay() : null;
+    return record -> map(record, overlay ? own : dynamicPaths);
+  }
+
+  private List<Document> map(Doc record, DynamicPaths paths) {
+    return new RecordMapper(definition, index.analyzers(), paths, index.vectors()).map(record, analyzer);
+  }
+
+  @Override
+  public int recount(IndexReader files) throws IOException {
+    int before = dynamicPaths.admitted().size();
+    Set<String> live = LivePaths.dynamic(files, definition);
+    dynamicPaths = DynamicPaths.of(live);
+    return Math.max(0, before - live.size());
+  }
+
+  @Override
+  public Set<Long> mendable(IndexReader files, int most) throws IOException {
+    return LivePaths.mendable(files, dynamicPaths, most);
   }
 
   @Override
@@ -82,6 +105,7 @@ public final class TextSchema implements IndexSchema {
   @Override
   public void configure(IndexWriterConfig config, WriterUse use) {
     index.vectors().configure(config, use);
+    config.setMergePolicy(DeadFields.droppedBy(config.getMergePolicy(), definition));
   }
 
   @Override
@@ -119,6 +143,9 @@ public final class TextSchema implements IndexSchema {
   }
 
   private final class FieldAnalyzer extends DelegatingAnalyzerWrapper {
+    /** Dynamic fields come and go, so the cache is emptied at this size. */
+    private static final int MAX_CACHED = 4096;
+
     private final Map<String, Analyzer> byField = new ConcurrentHashMap<>();
 
     FieldAnalyzer() {
@@ -127,6 +154,9 @@ public final class TextSchema implements IndexSchema {
 
     @Override
     protected Analyzer getWrappedAnalyzer(String field) {
+      if (byField.size() > MAX_CACHED) {
+ byField.clear();
+}
       return byField.computeIfAbsent(field, name -> analysis(textType(name)).analyzer());
     }
 

@@ -47,12 +47,8 @@ final class FilterTerms implements FilterPaths {
     return path.text() + "\0filter";
   }
 
-  /**
-   * Adds the terms of a document.
-   *
-   * @param counter runs before each is made, and may throw
-   */
-  void add(Document into, Doc source, Runnable counter) {
+  /** Adds the terms of a document, but none of a path that has too many. */
+  void add(Document into, Doc source, ValueBudget budget) {
     for (FieldPath path : paths.values()) {
       Set<BytesRef> terms = new LinkedHashSet<>();
       Filters.forEachValueAt(
@@ -60,12 +56,14 @@ final class FilterTerms implements FilterPaths {
           path,
           value -> {
             terms.add(EXISTS);
-            if (!value.isArray()) {
-              counter.run();
+            if (!value.isArray() && budget.hasRoom(terms.size() - 1)) {
               terms.add(term(value));
             }
           });
+// the term EXISTS is no value
+if (!terms.isEmpty() && budget.take(path.text(), terms.size() - 1)) {
       terms.forEach(term -> into.add(new StringField(name(path), term, Field.Store.NO)));
+}
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.vector;
 
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -37,23 +38,6 @@ public final class VectorSchema implements IndexSchema {
   /** What is indexed of a record, or of each of its nested documents. */
   private record Level(List<FieldPath> vectors, FilterTerms filters) {}
 
-  /** Bounds the heap for one record, whose values take a hundred times their size as fields. */
-  private static final class Counter implements Runnable {
-    private static final int MAX_VALUES = 100_000;
-
-    private int values;
-
-    @Override
-    public void run() {
-      if (++values > MAX_VALUES) {
-        throw VectorFields.mistake(
-            "the document has more than "
-                + MAX_VALUES
-                + " nested documents and values for filters");
-      }
-    }
-  }
-
   public VectorSchema(VectorDefinition definition) {
     this.definition = definition;
     this.fields = new VectorFields(definition.vectors());
@@ -75,23 +59,26 @@ public final class VectorSchema implements IndexSchema {
 
   @Override
   public List<Document> documents(Doc record) {
-    Counter counter = new Counter();
-    if (nestedRoot == null) {
-      return List.of(filled(new Document(), top, record, counter));
-    }
+    Omissions omissions = new Omissions();
+    ValueBudget budget = new ValueBudget(omissions);
+    Document root = filled(nestedRoot == null ? new Document() : NestedRoot.newRoot(), top, record, budget);
     List<Document> block = new ArrayList<>();
-    for (Value child : nestedRoot.children(record)) {
-      counter.run();
-      Document document = NestedRoot.newChild(block.size());
-      block.add(filled(document, nested, nestedRoot.alone(child), counter));
+    if (nestedRoot != null) {
+      for (Value child : nestedRoot.children(record)) {
+        if (!budget.take(definition.nestedRoot(), 1)) {
+          break;
+        }
+        block.add(filled(NestedRoot.newChild(block.size()), nested, nestedRoot.alone(child), budget));
+      }
     }
-    block.add(filled(NestedRoot.newRoot(), top, record, counter));
+    block.add(root);
+    omissions.noteIn(block, record);
     return block;
   }
 
-  private Document filled(Document document, Level level, Doc source, Counter counter) {
+  private Document filled(Document document, Level level, Doc source, ValueBudget budget) {
     level.vectors().forEach(path -> fields.add(document, path.text(), path.valueIn(source)));
-    level.filters().add(document, source, counter);
+    level.filters().add(document, source, budget);
     return document;
   }
 

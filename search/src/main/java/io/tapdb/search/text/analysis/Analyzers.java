@@ -22,11 +22,18 @@ public final class Analyzers implements AutoCloseable {
   private record Words(String analyzer, boolean folded) {}
 
   private final Map<String, AnalyzerChain> custom;
+  private final boolean mayGiveUp;
   private final Map<Object, Analysis> made = new HashMap<>();
   private final List<Analyzer> open = new ArrayList<>();
 
   public Analyzers(Map<String, AnalyzerChain> custom) {
     this.custom = custom;
+    mayGiveUp = custom.values().stream().anyMatch(ChainAnalyzer::hasPattern);
+  }
+
+  /** Whether one of them fails on some texts, as a {@link BoundedRegex} does. */
+  public boolean mayGiveUp() {
+    return mayGiveUp;
   }
 
   /** A built-in or custom analyzer. */

@@ -50,6 +50,10 @@ final class ChainAnalyzer extends Analyzer {
             .toList();
   }
 
+  static boolean hasPattern(AnalyzerChain chain) {
+    return chain.tokenizer().has("pattern") || chain.tokenFilters().stream().anyMatch(step -> step.has("pattern"));
+  }
+
   /** See {@link Analysis#growth}. */
   static double growth(AnalyzerChain chain) {
     return Stream.of(chain.charFilters(), List.of(chain.tokenizer()), chain.tokenFilters())

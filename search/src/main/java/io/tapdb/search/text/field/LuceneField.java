@@ -50,12 +50,26 @@ public record LuceneField(Kind kind, String level, String path, String multi) {
   /** Has a {@link #mark} for each path at which a document has an indexed value. */
   public static final String PRESENT = "present";
 
-  /** Has a {@link #mark} for each value that was left out, because there are too many paths. */
-  public static final String LEFT_OUT = "leftOut";
+  /** Has a {@link #mark} for each path of a record that {@link DynamicPaths} has refused. */
+  public static final String REFUSED = "refused";
+
+  /** The same in the files of 0.8.0, where deleted documents counted against the bound. */
+  public static final String FORMERLY_REFUSED = "leftOut";
 
   /** Stands for a path in a level. */
   public static String mark(String level, String path) {
     return level + '\0' + path;
+  }
+
+  /** The mark of its path. */
+  public String mark() {
+    return mark(level, path);
+  }
+
+  /** Whether the index has it without naming its path. */
+  boolean isDynamic(TextDefinition definition) {
+    Level holder = definition.levels().get(level);
+    return holder != null && !holder.names(path);
   }
 
   /** The field with this name; null for those that belong to no path. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.field;
 
+import org.apache.lucene.document.Field;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.SearchError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,33 +26,51 @@ final class Vocabulary {
   /** Terms are told apart by so many hashes, which are the same on every member. */
   private static final int HASHES = 1 << 23;
 
-  private final BitSet seen = new BitSet(HASHES);
+  private final Analyzer analyzer;
+  private final int mask;
+  private final BitSet seen = new BitSet();
   private int terms;
 
-  private Vocabulary() {}
+  /**
+   * An empty vocabulary.
+   *
+   * @param counts false for a record that is too small for the bound, which saves a megabyte
+   */
+  Vocabulary(Analyzer analyzer, boolean counts) {
+    this.analyzer = analyzer;
+    this.mask = counts ? HASHES - 1 : 0;
+  }
 
-  /** Analyzes the texts of a block, and throws as soon as they have too many terms. */
-  static void check(List<Document> block, Analyzer analyzer) {
-    Vocabulary vocabulary = new Vocabulary();
-    for (Document document : block) {
-      for (IndexableField field : document) {
-        if (field.fieldType().tokenized()
-            && field.fieldType().indexOptions() != IndexOptions.NONE) {
-          vocabulary.add(field, analyzer);
+  /**
+   * Analyzes the texts among some fields, whose names no other call has.
+   *
+   * @throws TapdbException if their terms are too many, or the analyzer gives up; none counts then
+   */
+  void add(List<Field> fields) {
+    int before = terms;
+    try {
+      for (Field field : fields) {
+        if (field.fieldType().tokenized() && field.fieldType().indexOptions() != IndexOptions.NONE) {
+          count(field);
         }
       }
+    } catch (TapdbException refused) {
+      terms = before;
+      // their hashes would hide the terms of later fields
+      seen.clear();
+      throw refused;
     }
   }
 
-  private void add(IndexableField field, Analyzer analyzer) {
+  private void count(Field field) {
     int seed = field.name().hashCode();
     try (TokenStream tokens = field.tokenStream(analyzer, null)) {
       TermToBytesRefAttribute term = tokens.getAttribute(TermToBytesRefAttribute.class);
       tokens.reset();
       while (tokens.incrementToken()) {
-        int hash = StringHelper.murmurhash3_x86_32(term.getBytesRef(), seed) & (HASHES - 1);
+        int hash = StringHelper.murmurhash3_x86_32(term.getBytesRef(), seed) & mask;
         if (!seen.get(hash) && ++terms > MAX_TERMS) {
-          throw SearchError.of("the document has too many different words or grams for an index");
+          throw SearchError.of("it has too many different words or grams");
         }
         seen.set(hash);
       }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import java.util.function.Predicate;
+import io.tapdb.search.text.field.LivePaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Level;
@@ -49,13 +51,12 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
     return kind.at(level, path);
   }
 
-  /** The types of a path; it fails if the index has left out values of that path. */
+  /** The types of a path; it fails if the index has no room for that path. */
   public List<Indexed> types(String path) {
     cost.meter().step();
     List<Indexed> types = level.typesAt(path);
     try {
-      Term mark = new Term(LuceneField.LEFT_OUT, LuceneField.mark(level.path(), path));
-      if (!types.isEmpty() && reader.docFreq(mark) > 0) {
+      if (!types.isEmpty() && LivePaths.isRefused(reader, level, path)) {
         throw leftOut(path);
       }
     } catch (IOException e) {
@@ -73,7 +74,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
         "the index has left out \""
             + path
             + "\", because it has more than "
-            + DynamicPaths.MOST
+            + DynamicPaths.COMMON
             + " dynamic fields: name the fields that you search in its definition");
   }
 
@@ -83,44 +84,37 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
 
   /** The paths of the index that one path of a query stands for. */
   public Collection<String> expand(SearchPath path) {
+    return expand(path, kind -> true);
+  }
+
+  private List<String> expand(SearchPath path, Predicate<LuceneField.Kind> wanted) {
     if (!path.wildcard()) {
       return List.of(path.name());
     }
     Set<String> paths = new TreeSet<>();
-    for (LeafReaderContext leaf : reader.leaves()) {
-      checkNoneLeftOut(leaf.reader(), path);
-      for (FieldInfo info : leaf.reader().getFieldInfos()) {
-        cost.meter().pass(info.name.length() + path.name().length());
-        LuceneField field = LuceneField.parse(info.name);
-        if (field != null && field.level().equals(level.path()) && path.matches(field.path())) {
-          paths.add(field.path());
-        }
-      }
-    }
-    return List.copyOf(paths);
-  }
-
-  private void checkNoneLeftOut(LeafReader leaf, SearchPath wildcard) {
-    String prefix = LuceneField.mark(level.path(), "");
     try {
-      TermsEnum marks = Terms.getTerms(leaf, LuceneField.LEFT_OUT).iterator();
-      for (BytesRef bytes = marks.next(); bytes != null; bytes = marks.next()) {
-        cost.meter().pass(bytes.length + wildcard.name().length());
-        String mark = bytes.utf8ToString();
-        if (mark.startsWith(prefix) && wildcard.matches(mark.substring(prefix.length()))) {
-          throw leftOut(mark.substring(prefix.length()));
+      for (LeafReaderContext leaf : reader.leaves()) {
+        LivePaths live = new LivePaths(leaf.reader());
+        for (FieldInfo info : leaf.reader().getFieldInfos()) {
+          cost.meter().pass(info.name.length() + path.name().length());
+          LuceneField field = LuceneField.parse(info.name);
+          boolean fits = field != null && wanted.test(field.kind()) && field.level().equals(level.path()) && path.matches(field.path());
+          if (fits && !paths.contains(field.path()) && live.has(field)) {
+            paths.add(field.path());
+          }
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    return List.copyOf(paths);
   }
 
   /** The fields of analyzed text among those of some paths. */
   public List<Text> texts(List<SearchPath> paths) {
     List<Text> texts = new ArrayList<>();
     for (SearchPath path : paths) {
-      for (String name : expand(path)) {
+      for (String name : expand(path, LuceneField.Kind.STRING::equals)) {
         Indexed.Text type = type(name, Indexed.Text.class);
         if (type != null && path.multi() != null) {
           type = type.multi().get(path.multi());
