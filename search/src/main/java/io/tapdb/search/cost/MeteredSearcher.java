@@ -37,6 +37,9 @@ public final class MeteredSearcher extends IndexSearcher {
   /** The documents between two checks. With Lucene's own timeout their number grows without end. */
   private static final int WINDOW = 8192;
 
+  /** A query with more terms gets a window that is so much smaller. */
+  private static final int TERMS_OF_WINDOW = 1024;
+
   private static final int WORK_OF_SCORE = 64;
 
   private final SearchCost cost;
@@ -101,8 +104,8 @@ public final class MeteredSearcher extends IndexSearcher {
     cost.release();
   }
 
-  private static int endOfWindow(int from, int end) {
-    return (int) Math.min((long) from + WINDOW, end);
+  private int endOfWindow(int from, int end) {
+    return (int) Math.min((long) from + WINDOW / (1 + cost.terms() / TERMS_OF_WINDOW), end);
   }
 
   @Override

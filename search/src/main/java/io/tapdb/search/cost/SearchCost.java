@@ -18,6 +18,7 @@ public final class SearchCost implements AutoCloseable {
   private boolean repeating;
   private int segment;
   private int corners;
+  private int terms;
 
   public SearchCost(SearchScope scope) {
     this.scope = scope;
@@ -53,6 +54,15 @@ public final class SearchCost implements AutoCloseable {
   /** The sum of what was {@linkplain #keep kept}. */
   public long keptBytes() {
     return keptBytes;
+  }
+
+  /** Notes one more term of the query, and returns their number. */
+  public int countTerm() {
+    return ++terms;
+  }
+
+  int terms() {
+    return terms;
   }
 
   /** Notes a shape of the query: a place may be compared with each of its corners. */

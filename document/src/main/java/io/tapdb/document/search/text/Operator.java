@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** What a search matches, and how it scores that. The records are named as MongoDB's operators. */
 public sealed interface Operator {
-  /** The most terms and operators in a query, after its paths and words are multiplied out. */
+  /** The most words in one text of a query, and the most elements in one of its lists. */
   int MAX_CLAUSES = 1024;
 
   /** How far a term may differ from the one that was asked for. */

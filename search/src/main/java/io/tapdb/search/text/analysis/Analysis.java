@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
@@ -39,9 +40,13 @@ public record Analysis(Analyzer analyzer, double growth) {
   public Tokens ofQuery(String text, SearchCost payer) {
     Tokens tokens = firstTokens(Operator.MAX_CLAUSES + 1, text, payer);
     if (tokens.list().size() > Operator.MAX_CLAUSES) {
-      throw new IndexSearcher.TooManyClauses();
+      throw tooManyWords();
     }
     return tokens;
+  }
+
+  public static TapdbException tooManyWords() {
+    return SearchError.of("a text of the query has more than " + Operator.MAX_CLAUSES + " words (maxClauseCount)");
   }
 
   /** The first tokens of a text in a query. */

@@ -97,7 +97,7 @@ final class QueryStrings extends QueryParser {
     Fuzzy fuzzy = edits == 0 ? null : new Fuzzy(edits, 0, MAX_EXPANSIONS);
     return words.inFields(
         paths(field),
-        each -> translation.counted(words.term(new Term(each.name(), bytes(each, text)), fuzzy)));
+        each -> translation.recordForHighlighting(words.term(new Term(each.name(), bytes(each, text)), fuzzy)));
   }
 
   @Override
@@ -105,9 +105,11 @@ final class QueryStrings extends QueryParser {
       String field, String from, String to, boolean withFrom, boolean withTo) {
     return words.inFields(
         paths(field),
-        each ->
-            translation.counted(
-                new KeyRange(each.name(), bytes(each, from), bytes(each, to), withFrom, withTo)));
+        each -> {
+          // a range without ends has no term that would count
+          translation.countTerm(0);
+          return translation.recordForHighlighting(new KeyRange(each.name(), bytes(each, from), bytes(each, to), withFrom, withTo));
+        });
   }
 
   private BytesRef bytes(Fields.Text field, String text) {

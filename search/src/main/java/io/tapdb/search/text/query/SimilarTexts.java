@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -58,7 +59,7 @@ record SimilarTexts(Fields fields, WordQueries words, Translation translation) {
     if (value.isString()) {
       texts.computeIfAbsent(path, unused -> new ArrayList<>()).add(value);
       if (texts.size() > Operator.MAX_CLAUSES) {
-        throw new IndexSearcher.TooManyClauses();
+        throw SearchError.of("moreLikeThis has more than " + Operator.MAX_CLAUSES + " texts");
       }
     } else if (value.isArray()) {
       value.doc().values().forEach(element -> collectStringsByPath(element, path, texts));

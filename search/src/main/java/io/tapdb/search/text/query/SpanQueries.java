@@ -44,7 +44,6 @@ record SpanQueries(Fields fields, WordQueries words, Translation translation) {
     }
     Fields.Text field = found.getFirst();
     WordQueries.needPositions(field);
-    translation.count(1);
     return new SpanTermQuery(new Term(field.name(), words.normalized(field, word.query())));
   }
 }

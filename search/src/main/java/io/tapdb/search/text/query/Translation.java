@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.search.phrase.GraphPhraseQuery;
+import org.apache.lucene.search.TermQuery;
+import java.util.HashSet;
+import java.util.Set;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
@@ -27,16 +31,21 @@ import org.apache.lucene.search.Query;
  * and terms to highlight.
  */
 final class Translation {
-  /** A phrase is one clause, however many words it has, and so is a word with its synonyms. */
+  /** The most terms of a query, with those that its paths, synonyms and fuzzy words stand for. */
   static final int MAX_TERMS = 32 * Operator.MAX_CLAUSES;
 
-  /** Each walks the terms of its field with an automaton. */
-  private static final int MAX_FUZZY_TERMS = 256;
+  /** Each has an automaton, which serves all its paths. */
+  private static final int MAX_FUZZY_WORDS = 256;
 
   /** A term has a query, a weight, and a state in each segment. */
   private static final int TERM_BYTES = 512;
 
   private static final int STATE_BYTES = 32;
+
+  static {
+    // Lucene's default of 1,024 stands in for the accounts of memory and work that a search has here
+    IndexSearcher.setMaxClauseCount(MAX_TERMS);
+  }
 
   private record Analyzed(Analysis analysis, String text) {}
 
@@ -49,9 +58,7 @@ final class Translation {
   private final Map<String, Thesaurus> thesauri = new HashMap<>();
   private final Map<Analyzed, Tokens> analyzed = new HashMap<>();
   private final List<Query> highlighted = new ArrayList<>();
-  private int clauses;
-  private int terms;
-  private int fuzzyTerms;
+  private final Set<String> fuzzyWords = new HashSet<>();
 
   Translation(
       TextDefinition definition, Analyzers analyzers, MeteredSearcher searcher, SearchScope scope) {
@@ -100,22 +107,9 @@ final class Translation {
         });
   }
 
-  /** Counts the clauses of a query for text, and has it highlighted. */
-  Query counted(Query query) {
-    count(query instanceof BooleanQuery group ? group.clauses().size() : 1);
-    return recordForHighlighting(query);
-  }
-
-  void count(int more) {
-    clauses += more;
-    if (clauses > Operator.MAX_CLAUSES) {
-      throw new IndexSearcher.TooManyClauses();
-    }
-  }
-
   /** Counts and charges a term of this length, or another query that has no parts. */
   void countTerm(int length) {
-    if (++terms > MAX_TERMS) {
+    if (cost.countTerm() > MAX_TERMS) {
       throw tooManyTerms();
     }
     cost.keep(termBytes + 3L * length);
@@ -125,12 +119,12 @@ final class Translation {
     return SearchError.of(
         "the query has more than "
             + MAX_TERMS
-            + " terms, once its paths, phrases and synonyms are multiplied out");
+            + " terms, once its paths, synonyms and fuzzy words are multiplied out (maxClauseCount)");
   }
 
   Query fuzzy(Term term, Operator.Fuzzy fuzzy) {
-    if (++fuzzyTerms > MAX_FUZZY_TERMS) {
-      throw SearchError.of("a query has at most " + MAX_FUZZY_TERMS + " fuzzy terms");
+    if (fuzzyWords.add(term.text()) && fuzzyWords.size() > MAX_FUZZY_WORDS) {
+ throw SearchError.of("a query has at most " + MAX_FUZZY_WORDS + " fuzzy words");
     }
     return automata.fuzzy(term, fuzzy, near -> countTerm(near.bytes().length));
   }
@@ -143,7 +137,10 @@ final class Translation {
   }
 
   Query recordForHighlighting(Query query) {
-    if (!query.equals(Queries.NONE)) {
+    if (query instanceof GraphPhraseQuery phrase) {
+      // Lucene's highlighter knows only its own phrases
+      highlighted.add(Queries.anyOf(phrase.terms(), TermQuery::new));
+    } else if (!query.equals(Queries.NONE)) {
       highlighted.add(query);
     }
     return query;

@@ -62,8 +62,7 @@ public final class Translator implements AutoCloseable {
     try {
       return searcher.rewrite(translate(operator, fields));
     } catch (IndexSearcher.TooManyClauses tooMany) {
-      throw SearchError.of(
-          "the query has more than " + Operator.MAX_CLAUSES + " clauses (maxClauseCount)");
+      throw Translation.tooManyTerms();
     } catch (TooComplexToDeterminizeException tooComplex) {
       throw SearchError.of("the synonyms or variants of the query's words are too complex");
     } catch (IllegalArgumentException refused) {

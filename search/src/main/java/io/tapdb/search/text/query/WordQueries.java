@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.search.phrase.GraphPhraseQuery;
+import java.io.IOException;
+import io.tapdb.search.phrase.WordGraph;
 import io.tapdb.document.search.text.AnalyzerNames;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Operator;
@@ -35,6 +38,9 @@ final class WordQueries {
   /** A longer term must match exactly. */
   private static final int MAX_FUZZY_CHARS = 255;
 
+  /** The wordings of a phrase are searched one by one if they have at most so many words in all. */
+  private static final int MAX_LISTED_WORDS = 1024;
+
   private final Fields fields;
   private final Translation translation;
   private final Analyzers analyzers;
@@ -62,7 +68,7 @@ final class WordQueries {
       List<SearchPath> paths, List<String> queries, BiFunction<Fields.Text, String, Query> query) {
     return inFields(
         paths,
-        field -> Queries.anyOf(queries, text -> translation.counted(query.apply(field, text))));
+        field -> Queries.anyOf(queries, text -> translation.recordForHighlighting(query.apply(field, text))));
   }
 
   Query text(Operator.Text text) {
@@ -162,7 +168,7 @@ final class WordQueries {
           // The words in sequence are one more gram, which makes such a hit score higher.
           Set<String> wanted = new LinkedHashSet<>(operator.sequential() ? List.of() : words);
           wanted.add(String.join(" ", words));
-          Query grams = translation.counted(Queries.anyOf(wanted, gram));
+          Query grams = translation.recordForHighlighting(Queries.anyOf(wanted, gram));
           if (operator.sequential()) {
             translation.recordForHighlighting(Queries.anyOf(words, gram));
           }
@@ -214,6 +220,17 @@ final class WordQueries {
     protected Query createFieldQuery(
         TokenStream tokens, BooleanClause.Occur each, String name, boolean quoted, int slop) {
       return super.createFieldQuery(new Counted(tokens), each, name, quoted, slop);
+    }
+
+    @Override
+    protected Query analyzeGraphPhrase(TokenStream tokens, String name, int slop) throws IOException {
+      WordGraph graph = WordGraph.of(name, tokens);
+      if (graph.longest() > Operator.MAX_CLAUSES) {
+        throw Analysis.tooManyWords();
+      }
+      return graph.wordings() * graph.longest() <= MAX_LISTED_WORDS
+          ? super.analyzeGraphPhrase(tokens, name, slop)
+          : new GraphPhraseQuery(name, graph, slop, fields.cost());
     }
 
     @Override

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Phrases with so many synonyms that their wordings cannot be listed. Start at {@link
+ * io.tapdb.search.phrase.GraphPhraseQuery}.
+ */
+package io.tapdb.search.phrase;
