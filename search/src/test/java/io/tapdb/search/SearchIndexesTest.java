@@ -324,7 +324,7 @@ class SearchIndexesTest {
   }
 
   @Test
-  void aDocumentThatCannotBeIndexedIsLeftOutAndItsOldVersionToo() {
+  void aFieldThatCannotBeIndexedIsLeftOutAndItsDocumentIsNot() {
     insert(0, 2);
     engine.create(
         "default",
@@ -332,9 +332,9 @@ class SearchIndexesTest {
     engine.settle();
     String costly = "'" + "gram ".repeat(1_000_000) + "'";
     test.update("{_id: 0}", "{$set: {e: " + costly + "}}", false, false);
-    assertThat(engine.found("tea")).hasSize(1);
+    assertThat(engine.found("tea")).hasSize(2);
     engine.settle();
-    assertThat(engine.found("tea")).hasSize(1);
+    assertThat(engine.found("tea")).hasSize(2);
     assertThat(engine.count("documentsSkipped")).isOne();
     assertThat(engine.events).contains(SearchEvents.Kind.SKIPPED);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.phrase;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
@@ -76,7 +77,7 @@ public final class GraphPhraseQuery extends Query {
     }
 
     @Override
-    public ScorerSupplier scorerSupplier(LeafReaderContext leaf) throws IOException {
+    public @Nullable ScorerSupplier scorerSupplier(LeafReaderContext leaf) throws IOException {
       Scorer some = candidates.scorer(leaf);
       return some == null ? null : new DefaultScorerSupplier(new GraphScorer(this, leaf.reader(), some.iterator()));
     }
@@ -102,7 +103,7 @@ public final class GraphPhraseQuery extends Query {
     public Explanation explain(LeafReaderContext leaf, int document) throws IOException {
       Scorer scorer = scorer(leaf);
       TwoPhaseIterator phases = scorer == null ? null : scorer.twoPhaseIterator();
-      return phases != null && phases.approximation().advance(document) == document && phases.matches()
+ return scorer != null && phases != null && phases.approximation().advance(document) == document && phases.matches()
           ? Explanation.match(scorer.score(), getQuery().toString())
           : Explanation.noMatch("no wording of the phrase");
     }
@@ -115,7 +116,7 @@ public final class GraphPhraseQuery extends Query {
 
   private final class GraphScorer extends Scorer {
     private final GraphWeight weight;
-    private final NumericDocValues norms;
+    private final @Nullable NumericDocValues norms;
     private final TwoPhaseIterator phases;
     private final PostingsEnum[] postings = new PostingsEnum[graph.terms().size()];
 
@@ -168,10 +169,10 @@ public final class GraphPhraseQuery extends Query {
 
     @Override
     public float score() throws IOException {
-      int[] first = null;
+      int[] first = {};
       float frequency = 0;
       for (GraphMatcher match = matcher(); match.next(); ) {
-        first = first == null ? match.wording() : first;
+        first = first.length == 0 ? match.wording() : first;
         frequency += match.weight();
       }
       long norm = norms != null && norms.advanceExact(docID()) ? norms.longValue() : 1;
@@ -216,7 +217,7 @@ public final class GraphPhraseQuery extends Query {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof GraphPhraseQuery phrase && graph.equals(phrase.graph) && slop == phrase.slop;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.search.schema.Omissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,7 @@ import org.apache.lucene.document.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Goal: what is small to send and large to serve ends with an error that names the bound. */
+/** Goal: what is small to send and large to serve is refused or left out, by a bound that is named. */
 class BoundsTest {
   private static final Operation KILLED =
       () -> {
@@ -38,8 +39,8 @@ class BoundsTest {
   void queriesAreBounded() {
     TextIndex index = TextIndex.dynamic("{a: 'w1', b: 'w2'}");
     assertThat(index.matches("text: {path: 'a', query: '" + words(1024) + "'}")).isEqualTo("1");
-    index.refuses("text: {path: 'a', query: '" + words(1025) + "'}", "1024 clauses");
-    index.refuses("text: {path: ['a', 'b'], query: '" + words(600) + "'}", "1024 clauses");
+    index.refuses("text: {path: 'a', query: '" + words(1025) + "'}", "1024 words");
+    index.refuses("text: {path: [" + "'a', ".repeat(60) + "'b'], query: '" + words(600) + "'}", "32768 terms");
     index.refuses("text: {path: 'a', fuzzy: {}, query: '" + words(300) + "'}", "256 fuzzy");
     index.refuses(
         "compound: {must: {".repeat(40) + "exists: {path: 'a'}" + "}}".repeat(40), "nested");
@@ -59,7 +60,7 @@ class BoundsTest {
   @Test
   void aPathBeyondTheBoundOfDynamicFieldsFailsItsQueries() {
     DocWriter wide = new DocWriter();
-    IntStream.rangeClosed(0, DynamicPaths.MOST).forEach(i -> wide.put("f" + i, true));
+    IntStream.rangeClosed(0, DynamicPaths.COMMON).forEach(i -> wide.put("f" + i, true));
     TextIndex index =
         new TextIndex(
             "{mappings: {dynamic: true, fields: {named: {type: 'string'}}}}",
@@ -68,41 +69,45 @@ class BoundsTest {
     assertThat(index.matches("text: {path: {wildcard: 'n*'}, query: 'x'}")).isEqualTo("1");
     assertThat(index.matches("equals: {path: 'absent', value: true}")).isEmpty();
     index.refuses("equals: {path: 'f1000', value: true}", "left out \"f1000\"");
-    index.refuses("text: {path: {wildcard: '*'}, query: 'x'}", "left out");
+    assertThat(index.matches("text: {path: {wildcard: '*'}, query: 'x'}")).isEqualTo("1");
+  }
+
+  private static String leftOut(TextIndex index) {
+    return String.valueOf(Omissions.noteOf(index.schema.documents(index.record(1))));
   }
 
   @Test
-  void theBoundOfDynamicFieldsOutlastsARestart() {
-    TextSchema schema = TextIndex.dynamic().schema;
-    schema.opened(IntStream.range(0, DynamicPaths.MOST).mapToObj(i -> "key:f" + i).toList());
-    Document document = schema.documents(Json.parse("{f7: true, other: true}")).getFirst();
-    assertThat(document.getField("key:f7")).isNotNull();
-    assertThat(document.getField("key:other")).isNull();
-  }
-
-  @Test
-  void aDocumentWithTooManyGramsIsRefusedBeforeTheyAreMade() {
-    TextSchema schema = TextIndex.ofField("{type: 'autocomplete', tokenization: 'nGram'}").schema;
-    Doc large = new DocWriter().put("a", "x".repeat(1_000_000)).build();
-    assertThatThrownBy(() -> schema.documents(large)).hasMessageContaining("too many grams");
+  void tooManyGramsAreLeftOutBeforeTheyAreMadeAndTheWordsStay() {
+    TextIndex index = TextIndex.ofField("[{type: 'string'}, {type: 'autocomplete', tokenization: 'nGram'}]", "{a: 'tea" + " ".repeat(1_000_000) + "'}");
+    assertThat(leftOut(index)).contains("for autocomplete", "too much text");
+    assertThat(index.matches("text: {path: 'a', query: 'tea'}")).isEqualTo("1");
   }
 
   @Test
   void aDocumentIsBoundedByItsDifferentTerms() {
-    TextSchema schema = TextIndex.ofField("{type: 'autocomplete'}").schema;
-    Doc varied = new DocWriter().put("a", words(60_000)).build();
-    assertThatThrownBy(() -> schema.documents(varied)).hasMessageContaining("different words");
-    Doc repeated = new DocWriter().put("a", "green tea ".repeat(5000)).build();
-    assertThat(schema.documents(repeated)).hasSize(1);
+    TextIndex index = new TextIndex("{mappings: {fields: {a: {type: 'autocomplete'}, b: {type: 'autocomplete'}}}}",
+        "{a: '" + words(60_000) + "', b: '" + "green tea ".repeat(5000) + "'}");
+    assertThat(leftOut(index)).contains("different words");
+    assertThat(index.matches("autocomplete: {path: 'a', query: 'w1'}")).isEmpty();
+    assertThat(index.matches("autocomplete: {path: 'b', query: 'gre'}")).isEqualTo("1");
   }
 
   @Test
   void aDocumentIsBoundedByItsValues() {
-    DocWriter numbers = DocWriter.array();
-    IntStream.range(0, 150_000).forEach(i -> numbers.add(Value.of(i)));
-    Doc large = new DocWriter().put("a", numbers.buildArray()).build();
-    TextSchema schema = TextIndex.dynamic().schema;
-    assertThatThrownBy(() -> schema.documents(large)).hasMessageContaining("too many values");
+    TextIndex index = TextIndex.dynamic("{before: 1, a: [" + "1, ".repeat(150_000) + "1], after: 1}", "{a: 1}");
+    assertThat(leftOut(index)).contains("too many values");
+    assertThat(index.matches("equals: {path: 'a', value: 1}")).isEqualTo("2");
+    assertThat(index.matches("equals: {path: 'before', value: 1}")).isEqualTo("1");
+    assertThat(index.matches("equals: {path: 'after', value: 1}")).isEqualTo("1");
+  }
+
+  @Test
+  @Tag("full")
+  void countlessKeysOrEmbeddedDocumentsCostOnlyTheirField() {
+    TextIndex index = new TextIndex("{mappings: {dynamic: true, fields: {e: {type: 'embeddedDocuments', dynamic: true}}}}",
+        "{e: [" + "{n: 1}, ".repeat(150_000) + "{}], m: {" + words(150_000).replace(" ", ": 1, ") + ": 1}, t: 'tea'}");
+    assertThat(index.matches("text: {path: 't', query: 'tea'}")).isEqualTo("1");
+    assertThat(index.schema.documents(index.record(1))).hasSize(1);
   }
 
   @Test
@@ -122,8 +127,9 @@ class BoundsTest {
         """
         {mappings: {dynamic: true}, analyzer: 'own',
          analyzers: [{name: 'own', tokenizer: {type: 'regexSplit', pattern: '(.*a){20}b'}}]}""";
-    assertThatThrownBy(() -> new TextIndex(definition, "{a: '" + "a".repeat(60) + "'}"))
-        .hasMessageContaining("backtracks too much");
+    TextIndex index = new TextIndex(definition, "{a: '" + "a".repeat(60) + "', t: 'x'}");
+    assertThat(leftOut(index)).contains("backtracks too much");
+    assertThat(index.matches("text: {path: 't', query: 'x'}")).isEqualTo("1");
   }
 
   @Test

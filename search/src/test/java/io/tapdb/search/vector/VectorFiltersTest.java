@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.vector;
 
+import org.apache.lucene.document.Document;
+import java.util.stream.IntStream;
+import io.tapdb.document.search.vector.VectorDefinition;
+import io.tapdb.search.schema.Omissions;
 import static io.tapdb.search.vector.TestIndex.floats;
 import static io.tapdb.search.vector.TestIndex.ids;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -111,12 +115,13 @@ class VectorFiltersTest {
   }
 
   @Test
-  void aRecordWithTooManyValuesIsRefused() throws IOException {
-    Value many = Value.arrayOf(Collections.nCopies(100_001, Value.of(Doc.EMPTY)));
-    try (TestIndex index = new TestIndex(NESTED)) {
+  void tooManyValuesAreLeftOutAndTheirRecordIsNot() {
+    Value many = Value.arrayOf(IntStream.rangeClosed(0, 100_000).mapToObj(i -> Value.of(new DocWriter().put("n", i).build())).toList());
+    try (VectorSchema schema = new VectorSchema(VectorDefinition.parse(Json.parse(NESTED)))) {
       for (String path : List.of("parts", "shop")) {
-        assertThatThrownBy(() -> index.put(1, new DocWriter().put(path, many).build()))
-            .hasMessageContaining("more than 100000");
+        List<Document> block = schema.documents(new DocWriter().put(path, many).build());
+        assertThat(Omissions.noteOf(block).toString()).contains(path, "more than 100000");
+        assertThat(block.size()).isLessThanOrEqualTo(100_001);
       }
     }
   }
