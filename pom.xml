@@ -58,6 +58,8 @@
     <t-digest.version>3.3</t-digest.version>
     <!-- Indexes store what these two compute: see StoredTermsTest and StoredCellsTest before an upgrade. -->
     <lucene.version>10.6.0</lucene.version>
+    <!-- the newest release of these modules; PinnedTokensTest runs them on the core above -->
+    <lucene-dictionaries.version>10.5.0</lucene-dictionaries.version>
     <s2-geometry.version>2.0.0</s2-geometry.version>
     <!-- Indexes store its sort keys: see docs/use/collation.md before changing the version. -->
     <icu4j.version>79.1</icu4j.version>
@@ -352,6 +354,36 @@
       <dependency>
         <groupId>org.apache.lucene</groupId>
         <artifactId>lucene-analysis-icu</artifactId>
+        <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-kuromoji</artifactId>
+        <version>${lucene-dictionaries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-morfologik</artifactId>
+        <version>${lucene-dictionaries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-nori</artifactId>
+        <version>${lucene-dictionaries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-smartcn</artifactId>
+        <version>${lucene-dictionaries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-stempel</artifactId>
+        <version>${lucene-dictionaries.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-backward-codecs</artifactId>
         <version>${lucene.version}</version>
       </dependency>
       <dependency>

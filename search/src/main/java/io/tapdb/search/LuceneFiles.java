@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
+import java.util.concurrent.ConcurrentHashMap;
+import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
@@ -14,6 +16,7 @@ import java.util.Set;
 public final class LuceneFiles implements SearchFiles {
   private final Directories directories;
   private final long heapBytes;
+  private final Set<LanguageDictionary> dictionaries = ConcurrentHashMap.newKeySet();
 
   /**
    * Keeps indexes in these directories.
@@ -27,12 +30,18 @@ public final class LuceneFiles implements SearchFiles {
 
   @Override
   public IndexFiles index(String name, SearchDefinition definition) {
+    dictionaries.addAll(definition.dictionaries());
     return new LuceneIndex(name, directories, definition, Schemas.of(definition), heapBytes);
   }
 
   @Override
   public Set<String> names() throws IOException {
     return directories.names();
+  }
+
+  @Override
+  public long dictionaryBytes() {
+    return dictionaries.stream().mapToLong(LanguageDictionary::bytes).sum();
   }
 
   @Override

@@ -45,13 +45,13 @@ public final class SearchIndexing {
     this.bugs = bugs;
     this.threads = threads;
     this.workers = workers;
-    // buffers, overlays, synonyms and one large merge
+    // buffers, overlays, synonyms, dictionaries and one large merge
     this.memory = nodeMemory.child("search", data.heapBytes() / 4).open();
   }
 
   /** Called several times a second by one thread at a time, while the data are open. */
   public void tick(SearchIndexes indexes) {
-    long more = indexes.heapBytes() - memory.bytes();
+    long more = indexes.heapBytes() + indexes.dictionaryBytes() - memory.bytes();
     memory.growAnyway(Math.max(0, more));
     memory.shrink(Math.max(0, -more));
     if (!indexes.areNone() && ++ticks % TICKS_PER_PASS == 0 && running.compareAndSet(false, true)) {

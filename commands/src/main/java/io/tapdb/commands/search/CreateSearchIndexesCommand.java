@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.search;
 
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.dispatch.CommandSpec;
@@ -56,7 +57,7 @@ final class CreateSearchIndexesCommand extends Command {
     defining.commit(
         invocation,
         namespace,
-        new SearchIndexChanges(namespace).create(wanted),
+        wanted.stream().anyMatch(CopiedSearchIndexes::hasDictionaries), new SearchIndexChanges(namespace).create(wanted),
         CreateSearchIndexesCommand::reply);
   }
 

@@ -33,7 +33,7 @@ final class DropSearchIndexCommand extends Command {
     defining.commit(
         invocation,
         namespace,
-        new SearchIndexChanges(namespace).drop(SearchDefining.requiredChoice(arguments)),
+        /* hasDictionaries= */ false, new SearchIndexChanges(namespace).drop(SearchDefining.requiredChoice(arguments)),
         done -> new DocWriter());
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.search;
 
+import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.commands.dispatch.Acknowledgement;
 import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
@@ -70,7 +71,7 @@ public record SearchDefining(NodeData data, FeatureLevels levels, Acknowledgemen
   /**
    * Throws if a definition is wrong, or if its synonyms are in a collection the user cannot read.
    */
-  void check(Invocation invocation, String type, Doc definition) {
+  SearchDefinition check(Invocation invocation, String type, Doc definition) {
     if (definition.length() > MAX_DEFINITION_BYTES
         || Nesting.of(definition) > DocumentLimits.DEFAULT.maxDepth() - 10) {
       throw new TapdbException(
@@ -79,13 +80,15 @@ public record SearchDefining(NodeData data, FeatureLevels levels, Acknowledgemen
               + MAX_DEFINITION_BYTES
               + " bytes");
     }
-    for (String source : data.engine().search().check(type, definition).synonymSources()) {
+    SearchDefinition parsed = data.engine().search().check(type, definition);
+ for (String source : parsed.synonymSources()) {
       Namespace synonyms = Namespace.of(invocation.database(), source);
       if (!invocation.may(Action.FIND, Resource.of(synonyms))) {
         throw new TapdbException(
             ErrorCode.UNAUTHORIZED, "not authorized to read the synonyms in " + synonyms);
       }
     }
+return parsed;
   }
 
   /**
@@ -95,10 +98,12 @@ public record SearchDefining(NodeData data, FeatureLevels levels, Acknowledgemen
   <R> void commit(
       Invocation invocation,
       Namespace namespace,
+      boolean hasDictionaries,
       WriteTask<R> change,
       Function<R, DocWriter> reply) {
     WriteConcern concern = acknowledgement.concern(invocation, WriteConcern.MAJORITY);
-    if (!levels.isSettled(FeatureLevel.SEARCH_INDEXES)) {
+    int level = hasDictionaries ? FeatureLevel.DICTIONARIES : FeatureLevel.SEARCH_INDEXES;
+ if (!levels.isSettled(level)) {
       data.engine().catalogChanges().tryOut(namespace, change);
     }
     Runnable submit =
@@ -111,8 +116,7 @@ public record SearchDefining(NodeData data, FeatureLevels levels, Acknowledgemen
                     invocation.operation(),
                     acknowledgement.listener(invocation, concern, reply));
     levels.run(
-        FeatureLevel.SEARCH_INDEXES,
-        "search indexes",
+        level, hasDictionaries ? "analyzers with dictionaries" : "search indexes",
         invocation.operation(),
         submit,
         invocation::fail);

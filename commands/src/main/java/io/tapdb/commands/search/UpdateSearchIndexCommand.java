@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.search;
 
+import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.dispatch.CommandSpec;
@@ -39,11 +40,11 @@ final class UpdateSearchIndexCommand extends Command {
     SearchIndexChanges.Choice which = SearchDefining.requiredChoice(arguments);
     Doc definition = arguments.requiredDocument("definition");
     String type = arguments.string("type", typeOf(definition));
-    defining.check(invocation, type, definition);
+    SearchDefinition parsed = defining.check(invocation, type, definition);
     defining.commit(
         invocation,
         namespace,
-        new SearchIndexChanges(namespace).update(which, type, definition, clock.millis()),
+        !parsed.dictionaries().isEmpty(), new SearchIndexChanges(namespace).update(which, type, definition, clock.millis()),
         done -> new DocWriter());
   }
 

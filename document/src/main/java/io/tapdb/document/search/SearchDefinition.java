@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search;
 
+import java.util.Set;
 import java.util.List;
 
 /** The parsed definition of a search index. Immutable. */
@@ -10,6 +11,11 @@ public interface SearchDefinition {
    * fields leaves the index as it is.
    */
   boolean reads(String field);
+
+  /** Those that its analyzers need. */
+  default Set<LanguageDictionary> dictionaries() {
+    return Set.of();
+  }
 
   /** The collections of the same database that hold its synonyms. */
   default List<String> synonymSources() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.cluster;
 
+import java.util.Optional;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.CARRIED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
@@ -66,12 +67,9 @@ public final class CarriedDefinitions {
     return operation.without(LinkOptions.SIGNED);
   }
 
-  /** Whether an operation, which has not been checked, defines a search index. */
-  public static boolean putsSearchIndex(Doc operation) {
-    Value command = operation.get("o");
-    return command.isDocument()
-        && SearchIndexEntry.isChangedBy(command.doc())
-        && command.doc().has(SearchIndexEntry.PUT);
+  /** The search index that it defines, if it does. */
+  public Optional<SearchIndexEntry> searchIndex() {
+    return command instanceof PutSearchIndex put ? Optional.of(put.index()) : Optional.empty();
   }
 
   /** Whether the changes of a collection's documents are applied here. */

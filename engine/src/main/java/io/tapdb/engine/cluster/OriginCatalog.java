@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.cluster;
 
+import java.util.function.Predicate;
 import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -67,8 +68,8 @@ public record OriginCatalog(
           documents);
     }
 
-    private Defined withoutSearchIndexes() {
-      return new Defined(namespace, uuid, options, indexes, building, List.of(), documents);
+    private Defined keepingSearchIndexes(Predicate<SearchIndexEntry> kept) {
+      return new Defined(namespace, uuid, options, indexes, building, searchIndexes.stream().filter(kept).toList(), documents);
     }
 
     private Doc encode() {
@@ -119,13 +120,13 @@ public record OriginCatalog(
         databases, collections.stream().map(Defined::unsigned).toList(), views);
   }
 
-  public boolean hasSearchIndexes() {
-    return collections.stream().anyMatch(each -> !each.searchIndexes().isEmpty());
+  public List<SearchIndexEntry> searchIndexes() {
+    return collections.stream().flatMap(each -> each.searchIndexes().stream()).toList();
   }
 
-  public OriginCatalog withoutSearchIndexes() {
+  public OriginCatalog keepingSearchIndexes(Predicate<SearchIndexEntry> kept) {
     return new OriginCatalog(
-        databases, collections.stream().map(Defined::withoutSearchIndexes).toList(), views);
+        databases, collections.stream().map(each -> each.keepingSearchIndexes(kept)).toList(), views);
   }
 
   /** The form in which it travels. */

@@ -33,6 +33,11 @@ public record CopiedSearchIndexes(PlanBuilder plan, UUID uuid) {
     return SearchSyntax.definition(index.type(), index.definition());
   }
 
+  /** Whether an index needs the feature level of dictionaries. */
+  public static boolean hasDictionaries(SearchIndexEntry index) {
+    return !check(index).dictionaries().isEmpty();
+  }
+
   /** Leaves the copy with exactly these. */
   public void align(List<SearchIndexEntry> wanted) {
     for (SearchIndexEntry present : collection().searchIndexes()) {

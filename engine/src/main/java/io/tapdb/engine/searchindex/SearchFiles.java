@@ -42,6 +42,11 @@ public interface SearchFiles {
   /** The indexes that have files. */
   Set<String> names() throws IOException;
 
+  /** The memory for the dictionaries of all definitions so far, which is never given back. */
+  default long dictionaryBytes() {
+    return 0;
+  }
+
   /** The note of an index's last commit; empty if it has none. */
   Doc note(String name) throws IOException;
 

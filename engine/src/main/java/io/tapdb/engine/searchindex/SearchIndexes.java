@@ -223,6 +223,11 @@ public final class SearchIndexes implements AutoCloseable {
     return indexer.writerBytes() + shared.counts().overlayBytes.get() + derived.bytes();
   }
 
+  /** See {@link SearchFiles#dictionaryBytes}. */
+  public long dictionaryBytes() {
+    return shared.files().dictionaryBytes();
+  }
+
   /** Ends the work of the indexer soon, before the data are closed. */
   public void stop() {
     stopped = true;

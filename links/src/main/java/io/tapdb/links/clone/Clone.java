@@ -251,7 +251,8 @@ final class Clone implements CopyRounds.Owner {
     authors.check(
         request.author(),
         author -> CloneNeeds.ofSearchIndexes(request.target(), definitions, author));
-    raiseLevel(FeatureLevel.SEARCH_INDEXES, "clones of search indexes", then);
+    boolean plain = definitions.stream().allMatch(each -> each.dictionaries().isEmpty());
+    raiseLevel(plain ? FeatureLevel.SEARCH_INDEXES : FeatureLevel.DICTIONARIES, "clones of search indexes", then);
   }
 
   private void raiseLevel(int level, String feature, Runnable then) {

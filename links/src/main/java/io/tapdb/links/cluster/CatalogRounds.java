@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.cluster;
 
+import io.tapdb.engine.define.CopiedSearchIndexes;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
@@ -39,6 +41,7 @@ final class CatalogRounds {
   private final DisplacedDocuments displaced;
   private final ReplicaLevel authors;
   private final ReplicaLevel search;
+  private final ReplicaLevel dictionaries;
   private boolean wanted = true;
 
   /** Whether a request for it has been made since it became wanted. */
@@ -67,25 +70,38 @@ final class CatalogRounds {
     this.displaced = displaced;
     this.authors = levels.ofAuthors(this::startOver);
     this.search = levels.ofSearchIndexes(this::startOver);
+this.dictionaries = levels.ofDictionaries(this::startOver);
   }
 
   ReplicaLevel authors() {
     return authors;
   }
 
-  ReplicaLevel search() {
-    return search;
+  /** Tries again to get the levels that a member has lacked. */
+  void catchUpLevels() {
+    List.of(authors, search, dictionaries).forEach(ReplicaLevel::catchUp);
+  }
+
+  boolean canStore(SearchIndexEntry index) {
+    return levelOf(index).canBeStored();
+  }
+
+  private ReplicaLevel levelOf(SearchIndexEntry index) {
+    return CopiedSearchIndexes.hasDictionaries(index) ? dictionaries : search;
   }
 
   /** Raises the levels for the definitions that come next, as far as the members have them. */
-  Next prepareLevels(boolean hasAuthors, boolean hasSearchIndexes) {
+  Next prepareLevels(boolean hasAuthors, List<SearchIndexEntry> searchIndexes) {
     Next first = hasAuthors ? authors.prepare() : Next.PROCEED;
-    return hasSearchIndexes && first instanceof Next.Proceed ? search.prepare() : first;
+    for (SearchIndexEntry index : searchIndexes) {
+      first = first instanceof Next.Proceed ? levelOf(index).prepare() : first;
+    }
+    return first;
   }
 
   private OriginCatalog storable(OriginCatalog all) {
     OriginCatalog origin = authors.canBeStored() ? all : all.unsigned();
-    return search.canBeStored() ? origin : origin.withoutSearchIndexes();
+    return origin.keepingSearchIndexes(this::canStore);
   }
 
   /** A reconciliation that is in progress does not count. */
@@ -125,7 +141,7 @@ final class CatalogRounds {
     if (current == null) {
       return Next.PROCEED;
     }
-    Next first = prepareLevels(current.origin().isSigned(), current.origin().hasSearchIndexes());
+    Next first = prepareLevels(current.origin().isSigned(), current.origin().searchIndexes());
     if (!(first instanceof Next.Proceed)) {
       return first;
     }

@@ -163,8 +163,7 @@ final class ClusterLink implements LinkDefinition {
   @Override
   public Next afterRound(LinkRow row, FeedMessage round) {
     definitions.resumeBuilds();
-    catalogs.authors().catchUp();
-    catalogs.search().catchUp();
+    catalogs.catchUpLevels();
     progress.applied(row, round.position().after());
     boolean aligns = catalogs.afterRound(row, round);
     // the next entries of a collection whose copy has ended would not be taken yet

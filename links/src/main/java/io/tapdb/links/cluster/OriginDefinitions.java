@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.cluster;
 
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -67,10 +68,10 @@ final class OriginDefinitions implements FollowHooks {
 
   @Override
   public void define(PlanBuilder plan, ReadView view, Doc operation) {
-    if (CarriedDefinitions.putsSearchIndex(operation) && !catalogs.search().canBeStored()) {
+    CarriedDefinitions definition = read(operation);
+    if (!definition.searchIndex().map(catalogs::canStore).orElse(true)) {
       return;
     }
-    CarriedDefinitions definition = read(operation);
     WantedIndexes missing = definition.awaited(view);
     if (missing != null) {
       TapdbException why = buildFailure;
@@ -132,7 +133,7 @@ final class OriginDefinitions implements FollowHooks {
     Next first =
         catalogs.prepareLevels(
             defines(batch, each -> each.has(LinkOptions.SIGNED)),
-            defines(batch, CarriedDefinitions::putsSearchIndex));
+            searchIndexesIn(batch));
     if (!(first instanceof Next.Proceed)) {
       return first;
     }
@@ -144,6 +145,13 @@ final class OriginDefinitions implements FollowHooks {
       }
       return Next.PROCEED;
     }
+  }
+
+  private List<SearchIndexEntry> searchIndexesIn(OriginBatch batch) {
+    if (!defines(batch, any -> true)) {
+      return List.of();
+    }
+    return batch.entries().stream().flatMap(entry -> definitionsIn(entry).stream()).flatMap(definition -> definition.searchIndex().stream()).toList();
   }
 
   private static boolean defines(OriginBatch batch, Predicate<Doc> kind) {

@@ -27,6 +27,10 @@ public final class ReplicaLevels {
         FeatureLevel.AUTHORS, "authors of links", isWanted, levels, clock, wantCatalog);
   }
 
+  ReplicaLevel ofDictionaries(Runnable wantCatalog) {
+    return new ReplicaLevel(FeatureLevel.DICTIONARIES, "analyzers with dictionaries", () -> true, levels, clock, wantCatalog);
+  }
+
   ReplicaLevel ofSearchIndexes(Runnable wantCatalog) {
     return new ReplicaLevel(
         FeatureLevel.SEARCH_INDEXES, "search indexes", () -> true, levels, clock, wantCatalog);

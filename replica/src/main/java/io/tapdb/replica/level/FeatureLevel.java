@@ -10,7 +10,7 @@ import java.util.List;
 public final class FeatureLevel {
   /** The first version that supports each level. */
   private static final List<String> VERSIONS =
-      List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0");
+      List.of("0.1.0", "0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0");
 
   /** Transactions, whose commits are single oplog entries. */
   public static final int TRANSACTIONS = 2;
@@ -64,6 +64,9 @@ public final class FeatureLevel {
 
   /** Views, validators and stored filters with the operators of MongoDB 8.1 to 8.3. */
   public static final int NEWER_OPERATORS = 6;
+
+  /** Search indexes whose analyzers have dictionaries, which earlier versions cannot build. */
+  public static final int DICTIONARIES = 7;
 
   /** The highest level that this version supports. */
   public static final int NEWEST = VERSIONS.size() - 1;

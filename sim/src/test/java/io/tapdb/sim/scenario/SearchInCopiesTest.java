@@ -119,6 +119,10 @@ class SearchInCopiesTest {
           .containsExactly("insert");
       assertThat(logged(replica, "o2.o.searchIndex")).isNotEmpty();
       assertThat(logged(replica, "o.collMod")).isEmpty();
+
+      origin.ok("db", creating("c", "polish", "{mappings: {}, analyzer: 'lucene.polish'}"));
+      awaitSame(clusters, origin, replica);
+      assertThat(replica.primary().markedLevel()).isEqualTo(FeatureLevel.DICTIONARIES);
     }
   }
 

@@ -153,9 +153,8 @@ public record AnalyzerChain(
           "removeDuplicates",
           "reverse",
           "spanishPluralStemming",
+          "stempel",
           "trim" -> {}
-      case "stempel" ->
-          throw spec.invalid("type", "is stempel, whose dictionary TapDB does not have");
       default -> throw spec.invalid("type", "is \"" + spec.text("type") + "\", which is unknown");
     }
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search.text;
 
+import io.tapdb.document.search.LanguageDictionary;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -9,7 +10,7 @@ public final class AnalyzerNames {
   public static final String STANDARD = "lucene.standard";
   public static final String KEYWORD = "lucene.keyword";
 
-  /** All that an index can use. */
+  /** Those that need no {@link LanguageDictionary}. */
   public static final List<String> BUILT_IN =
       names(
           """
@@ -19,9 +20,6 @@ public final class AnalyzerNames {
           portuguese romanian russian sorani spanish swedish thai turkish
           """);
 
-  private static final List<String> WITH_DICTIONARIES =
-      names("kuromoji morfologik nori polish smartcn ukrainian");
-
   private AnalyzerNames() {}
 
   private static List<String> names(String words) {
@@ -29,15 +27,7 @@ public final class AnalyzerNames {
   }
 
   static void check(Spec spec, String field, String name) {
-    if (WITH_DICTIONARIES.contains(name)) {
-      throw spec.invalid(
-          field,
-          "is "
-              + name
-              + ", whose dictionary TapDB does not have: use lucene.cjk, lucene.standard or a"
-              + " custom analyzer");
-    }
-    if (!BUILT_IN.contains(name)) {
+    if (!BUILT_IN.contains(name) && LanguageDictionary.of(name).isEmpty()) {
       throw spec.invalid(field, "names the analyzer \"" + name + "\", which is not defined");
     }
   }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search.text;
 
+import java.util.EnumSet;
+import io.tapdb.document.search.LanguageDictionary;
+import java.util.Set;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.vector.VectorField;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ final class DefinitionParser {
   private final Map<String, List<Indexed>> typeSets = new HashMap<>();
   private final Map<String, Level> levels = new LinkedHashMap<>();
   private final List<VectorField> vectors = new ArrayList<>();
+  private final Set<LanguageDictionary> dictionaries = EnumSet.noneOf(LanguageDictionary.class);
   private String analyzer;
   private String searchAnalyzer;
   private int fields;
@@ -32,6 +36,9 @@ final class DefinitionParser {
   TextDefinition definition(Spec spec) {
     for (AnalyzerChain chain : spec.each("analyzers", AnalyzerChain::parse)) {
       addOnce(analyzers, chain.name(), chain, "analyzers");
+ if (chain.tokenFilters().stream().anyMatch(step -> step.get("type").string().equals("stempel"))) {
+ dictionaries.add(LanguageDictionary.POLISH);
+}
     }
     analyzer = analyzerName(spec, "analyzer", AnalyzerNames.STANDARD);
     searchAnalyzer = analyzerName(spec, "searchAnalyzer", analyzer);
@@ -47,7 +54,7 @@ final class DefinitionParser {
     // These two tune MongoDB's files, and change no result.
     spec.integer("numPartitions", 1, 64, 1);
     SortKey.parseAll(spec);
-    return new TextDefinition(levels, searchAnalyzer, analyzers, synonyms, List.copyOf(vectors));
+    return new TextDefinition(levels, searchAnalyzer, analyzers, synonyms, List.copyOf(vectors), dictionaries);
   }
 
   private static <T> void addOnce(Map<String, T> all, String name, T value, String place) {
@@ -60,6 +67,7 @@ final class DefinitionParser {
     String name = spec.text(field, otherwise);
     if (!analyzers.containsKey(name)) {
       AnalyzerNames.check(spec, field, name);
+LanguageDictionary.of(name).ifPresent(dictionaries::add);
     }
     return name;
   }

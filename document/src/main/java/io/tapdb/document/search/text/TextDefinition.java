@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search.text;
 
+import io.tapdb.document.search.LanguageDictionary;
+import java.util.Set;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.vector.VectorField;
@@ -21,7 +23,7 @@ public record TextDefinition(
     String searchAnalyzer,
     Map<String, AnalyzerChain> analyzers,
     Map<String, Synonyms> synonyms,
-    List<VectorField> vectors)
+    List<VectorField> vectors, Set<LanguageDictionary> dictionaries)
     implements SearchDefinition {
   /** A collection of synonyms, and the analyzer for its words. */
   public record Synonyms(String name, String analyzer, String collection) {}

@@ -36,7 +36,7 @@ class TextSyntaxTest {
           mappings: {fields: {a: {type: 'token', analyzer: 'x'}}} | unrecognized field "analyzer"
           mappings: {fields: {a: {type: 'autocomplete', minGrams: 16}}} | greater than maxGrams
           mappings: {}, analyzer: 'lucene.klingon'                | not defined
-          mappings: {}, analyzer: 'lucene.kuromoji'               | use lucene.cjk
+          mappings: {}, analyzer: 'lucene.klingon'                | is not defined
           mappings: {}, storedSource: {include: [], exclude: []}  | exactly one of
           mappings: {}, analyzers: [{name: 'lucene.x', tokenizer: {type: 'keyword'}}] | cannot begin
           mappings: {}, analyzers: [{name: 'x', tokenizer: {type: 'regexSplit', pattern: '('}}] | no regular

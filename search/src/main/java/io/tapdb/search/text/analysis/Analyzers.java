@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
+import io.tapdb.document.search.LanguageDictionary;
+import java.util.Optional;
 import io.tapdb.document.search.text.AnalyzerChain;
 import io.tapdb.document.search.text.Indexed;
 import java.util.ArrayList;
@@ -41,13 +43,17 @@ public final class Analyzers implements AutoCloseable {
     return once(
         name,
         () -> {
-          AnalyzerChain chain = custom.get(name);
-          Analyzer plain = chain == null ? BuiltInAnalyzers.named(name) : new ChainAnalyzer(chain);
-          open.add(plain);
-          return new Analysis(
-              new Filtered(plain, IndexableTokens::new),
-              chain == null ? 1 : ChainAnalyzer.growth(chain));
+          Optional<LanguageDictionary> dictionary = LanguageDictionary.of(name);
+          Analysis plain = dictionary.isPresent() ? DictionaryAnalyzers.of(dictionary.get()) : plain(name);
+          open.add(plain.analyzer());
+          Analyzer.ReuseStrategy reuse = dictionary.isPresent() ? new NoReuse() : Analyzer.GLOBAL_REUSE_STRATEGY;
+          return new Analysis(new Filtered(plain.analyzer(), IndexableTokens::new, reuse), plain.growth());
         });
+  }
+
+  private Analysis plain(String name) {
+    AnalyzerChain chain = custom.get(name);
+    return chain == null ? new Analysis(BuiltInAnalyzers.named(name), 1) : new Analysis(new ChainAnalyzer(chain), ChainAnalyzer.growth(chain));
   }
 
   /** Makes the words of a field of type {@code autocomplete}, of which queries consist. */
@@ -88,13 +94,28 @@ public final class Analyzers implements AutoCloseable {
     open.forEach(Analyzer::close);
   }
 
+  /** A tokenizer with a dictionary would keep up to a megabyte, for each thread and index. */
+  private static final class NoReuse extends Analyzer.ReuseStrategy {
+    @Override
+    public Analyzer.TokenStreamComponents getReusableComponents(Analyzer analyzer, String field) {
+      return null;
+    }
+
+    @Override
+    public void setReusableComponents(Analyzer analyzer, String field, Analyzer.TokenStreamComponents parts) {}
+  }
+
   /** An analyzer with one more filter at its end. */
   private static final class Filtered extends AnalyzerWrapper {
     private final Analyzer base;
     private final UnaryOperator<TokenStream> filter;
 
     Filtered(Analyzer base, UnaryOperator<TokenStream> filter) {
-      super(GLOBAL_REUSE_STRATEGY);
+      this(base, filter, base.getReuseStrategy());
+    }
+
+    Filtered(Analyzer base, UnaryOperator<TokenStream> filter, ReuseStrategy reuse) {
+      super(reuse);
       this.base = base;
       this.filter = filter;
     }

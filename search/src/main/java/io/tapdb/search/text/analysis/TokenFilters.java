@@ -85,6 +85,7 @@ final class TokenFilters {
       case "shingle" -> in -> shingles(in, step);
       case "snowballStemming" -> in -> new SnowballFilter(in, stemmer(step));
       case "spanishPluralStemming" -> SpanishPluralStemFilter::new;
+      case "stempel" -> DictionaryAnalyzers::stempel;
       case "stopword" -> {
         CharArraySet words = words(step);
         yield in -> new StopFilter(in, words);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
+import io.tapdb.document.search.LanguageDictionary;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
@@ -70,6 +72,25 @@ class PinnedTokensTest {
             """);
   }
 
+  @Tag("full")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          KUROMOJI   | 関西国際空港で寿司を食べました | 関西,国際,空港,寿司,食べる
+          NORI       | 학교에서 책을 읽었습니다 | 학교,책,읽
+          SMARTCN    | 我购买了道具和服装 | 我,购买,了,道具,和,服装
+          POLISH     | studentami książkami | student,książek
+          MORFOLOGIK | ludzie z książkami | ludzie,lud,człowiek,z,książka
+          UKRAINIAN  | люди з книжками | людина,Люда,книжка
+          """)
+  void analyzersWithDictionaries(LanguageDictionary dictionary, String text, String terms) {
+    try (Analyzers analyzers = new Analyzers(Map.of())) {
+      assertThat(String.join(",", analyzers.named(dictionary.analyzer()).first(ALL, text).terms())).isEqualTo(terms);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -133,6 +154,7 @@ class PinnedTokensTest {
           'shingle', minShingleSize: 2, maxShingleSize: 2   | a b c        | a b,b c
           'snowballStemming', stemmerName: 'german2'        | haeuser      | haus
           'spanishPluralStemming'                           | luces        | luz
+          'stempel'                                         | studentami   | student
           'stopword', tokens: ['the']                       | The end      | end
           'trim'                                            | a            | a
           'wordDelimiterGraph'                              | WiFi-6       | WiFi-6,Wi,Fi,6
