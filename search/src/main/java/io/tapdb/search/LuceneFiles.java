@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
 import io.tapdb.engine.searchindex.SearchFiles;
@@ -11,6 +10,7 @@ import io.tapdb.search.index.Directories;
 import io.tapdb.search.index.LuceneIndex;
 import java.io.IOException;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The search indexes of a node, in Lucene. No class of Lucene is loaded before the first index. */
 public final class LuceneFiles implements SearchFiles {

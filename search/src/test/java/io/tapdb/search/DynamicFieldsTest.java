@@ -1,40 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
-import java.util.stream.Collectors;
-import org.apache.lucene.store.Directory;
-import org.apache.lucene.index.DirectoryReader;
-import io.tapdb.document.bson.Doc;
-import org.apache.lucene.document.Document;
-import org.apache.lucene.document.Field;
-import org.apache.lucene.index.FieldInfos;
-import java.util.HashMap;
-import java.io.IOException;
-import org.apache.lucene.index.IndexWriter;
-import org.apache.lucene.index.IndexWriterConfig;
-import io.tapdb.engine.searchindex.IndexingRules;
-import java.util.stream.IntStream;
-import io.tapdb.engine.searchindex.LeftOut;
-import java.util.List;
-import java.util.Map;
-import org.apache.lucene.index.NumericDocValues;
-import org.apache.lucene.document.NumericDocValuesField;
-import io.tapdb.search.schema.RecordField;
-import org.apache.lucene.document.StringField;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
-
+import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.engine.searchindex.LeftOut;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
+import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.text.field.LuceneField;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.document.Field;
+import org.apache.lucene.document.NumericDocValuesField;
+import org.apache.lucene.document.StringField;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.FieldInfos;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.store.Directory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-/** Goal: no document keeps the fields of others out of an index, and reports name what is left out. */
+/**
+ * Goal: no document keeps the fields of others out of an index, and reports name what is left out.
+ */
 @Tag("full")
 class DynamicFieldsTest {
   private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
@@ -52,11 +53,17 @@ class DynamicFieldsTest {
   }
 
   private static String keys(String prefix, int count) {
-    return IntStream.range(0, count).mapToObj(i -> prefix + i + (i % 2 == 0 ? ": 1" : ": 'tea'")).collect(Collectors.joining(", "));
+    return IntStream.range(0, count)
+        .mapToObj(i -> prefix + i + (i % 2 == 0 ? ": 1" : ": 'tea'"))
+        .collect(Collectors.joining(", "));
   }
 
   private int found(String path) {
-    return engine.aggregate("[{$search: {text: {path: " + path + ", query: 'hot green tea', fuzzy: {}}}}]", ReadAt.NEWEST).size();
+    return engine
+        .aggregate(
+            "[{$search: {text: {path: " + path + ", query: 'hot green tea', fuzzy: {}}}}]",
+            ReadAt.NEWEST)
+        .size();
   }
 
   private List<Integer> incomplete() {
@@ -105,7 +112,8 @@ class DynamicFieldsTest {
     Transaction open = test.begin(SessionId.of(new UUID(0, 1)), 1);
     test.in(open).insert("{_id: 1, t: 'tea', " + keys("a", 1100) + "}");
     test.in(null);
-    assertThat(engine.aggregate("[" + SearchedEngine.text("tea") + "]", ReadAt.in(open))).hasSize(2);
+    assertThat(engine.aggregate("[" + SearchedEngine.text("tea") + "]", ReadAt.in(open)))
+        .hasSize(2);
     test.insert("{_id: 2, " + keys("b", 900) + "}");
     assertThat(found("'b899'")).isOne();
     engine.settle();
@@ -116,7 +124,8 @@ class DynamicFieldsTest {
   void keysThatComeAndGoLeaveNothingBehind() throws IOException {
     for (int round = 1; round <= 6; round++) {
       test.delete("{_id: -1}", false);
-      test.insert("{_id: " + round + ", t: 'tea'}", "{_id: -1, " + keys("r" + round + "k", 800) + "}");
+      test.insert(
+          "{_id: " + round + ", t: 'tea'}", "{_id: -1, " + keys("r" + round + "k", 800) + "}");
       settle();
       assertThat(found("'r" + round + "k799'")).isOne();
     }
@@ -149,7 +158,8 @@ class DynamicFieldsTest {
       Document refused = new Document();
       RecordField.addTo(refused, RecordField.of(reader, hashes.nextDoc()));
       refused.add(new NumericDocValuesField("\0hash", hashes.longValue()));
-      refused.add(new StringField(LuceneField.FORMERLY_REFUSED, LuceneField.mark("", "t"), Field.Store.NO));
+      refused.add(
+          new StringField(LuceneField.FORMERLY_REFUSED, LuceneField.mark("", "t"), Field.Store.NO));
       Map<String, String> data = new HashMap<>(reader.getIndexCommit().getUserData());
       Doc note = new Doc(HexFormat.of().parseHex(data.get("note"))).without("swept");
       data.put("note", HexFormat.of().formatHex(note.toByteArray()));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.search;
 
-import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.dispatch.CommandSpec;
@@ -13,6 +12,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.define.SearchIndexChanges;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.port.NodeClock;
@@ -57,7 +57,8 @@ final class CreateSearchIndexesCommand extends Command {
     defining.commit(
         invocation,
         namespace,
-        wanted.stream().anyMatch(CopiedSearchIndexes::hasDictionaries), new SearchIndexChanges(namespace).create(wanted),
+        wanted.stream().anyMatch(CopiedSearchIndexes::hasDictionaries),
+        new SearchIndexChanges(namespace).create(wanted),
         CreateSearchIndexesCommand::reply);
   }
 

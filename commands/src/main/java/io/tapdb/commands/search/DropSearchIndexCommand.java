@@ -33,7 +33,8 @@ final class DropSearchIndexCommand extends Command {
     defining.commit(
         invocation,
         namespace,
-        /* hasDictionaries= */ false, new SearchIndexChanges(namespace).drop(SearchDefining.requiredChoice(arguments)),
+        /* hasDictionaries= */ false,
+        new SearchIndexChanges(namespace).drop(SearchDefining.requiredChoice(arguments)),
         done -> new DocWriter());
   }
 }

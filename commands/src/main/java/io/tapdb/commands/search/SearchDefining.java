@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.search;
 
-import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.commands.dispatch.Acknowledgement;
 import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
@@ -13,6 +12,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Nesting;
+import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.update.DocumentLimits;
 import io.tapdb.engine.define.SearchIndexChanges;
 import io.tapdb.engine.write.WriteTask;
@@ -81,14 +81,14 @@ public record SearchDefining(NodeData data, FeatureLevels levels, Acknowledgemen
               + " bytes");
     }
     SearchDefinition parsed = data.engine().search().check(type, definition);
- for (String source : parsed.synonymSources()) {
+    for (String source : parsed.synonymSources()) {
       Namespace synonyms = Namespace.of(invocation.database(), source);
       if (!invocation.may(Action.FIND, Resource.of(synonyms))) {
         throw new TapdbException(
             ErrorCode.UNAUTHORIZED, "not authorized to read the synonyms in " + synonyms);
       }
     }
-return parsed;
+    return parsed;
   }
 
   /**
@@ -103,7 +103,7 @@ return parsed;
       Function<R, DocWriter> reply) {
     WriteConcern concern = acknowledgement.concern(invocation, WriteConcern.MAJORITY);
     int level = hasDictionaries ? FeatureLevel.DICTIONARIES : FeatureLevel.SEARCH_INDEXES;
- if (!levels.isSettled(level)) {
+    if (!levels.isSettled(level)) {
       data.engine().catalogChanges().tryOut(namespace, change);
     }
     Runnable submit =
@@ -116,7 +116,8 @@ return parsed;
                     invocation.operation(),
                     acknowledgement.listener(invocation, concern, reply));
     levels.run(
-        level, hasDictionaries ? "analyzers with dictionaries" : "search indexes",
+        level,
+        hasDictionaries ? "analyzers with dictionaries" : "search indexes",
         invocation.operation(),
         submit,
         invocation::fail);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.search;
 
-import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.commands.dispatch.Arguments;
 import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.dispatch.CommandSpec;
@@ -9,6 +8,7 @@ import io.tapdb.commands.dispatch.Invocation;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.syntax.SearchSyntax;
 import io.tapdb.engine.define.SearchIndexChanges;
 import io.tapdb.replica.identity.Action;
@@ -44,7 +44,8 @@ final class UpdateSearchIndexCommand extends Command {
     defining.commit(
         invocation,
         namespace,
-        !parsed.dictionaries().isEmpty(), new SearchIndexChanges(namespace).update(which, type, definition, clock.millis()),
+        !parsed.dictionaries().isEmpty(),
+        new SearchIndexChanges(namespace).update(which, type, definition, clock.millis()),
         done -> new DocWriter());
   }
 

@@ -4,11 +4,18 @@ package io.tapdb.document.search;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-/** The dictionary of an analyzer. A process loads it at its first use, and keeps it from then on. */
+
+/**
+ * The dictionary of an analyzer. A process loads it at its first use, and keeps it from then on.
+ */
 public enum LanguageDictionary {
-  KUROMOJI(12), NORI(39), SMARTCN(8),
+  KUROMOJI(12),
+  NORI(39),
+  SMARTCN(8),
   /** The tables of the stemmer Stempel. */
-  POLISH(7), MORFOLOGIK(3), UKRAINIAN(7);
+  POLISH(7),
+  MORFOLOGIK(3),
+  UKRAINIAN(7);
 
   private final int mebibytes;
 

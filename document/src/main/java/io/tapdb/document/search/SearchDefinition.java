@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search;
 
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 
 /** The parsed definition of a search index. Immutable. */
 public interface SearchDefinition {

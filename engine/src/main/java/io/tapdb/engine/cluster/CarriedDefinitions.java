@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.cluster;
 
-import java.util.Optional;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.CARRIED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.FOLLOWED;
 import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
@@ -9,7 +8,6 @@ import static io.tapdb.engine.catalog.DatabaseRole.Kind.HELD;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.DatabaseRole;
@@ -40,6 +38,7 @@ import io.tapdb.engine.define.StoredDefinitions;
 import io.tapdb.engine.link.LinkOptions;
 import io.tapdb.engine.write.PlanBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.cluster;
 
-import java.util.function.Predicate;
 import io.tapdb.document.Fields;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The databases that an origin offers, with their definitions at one moment. */
@@ -69,7 +69,14 @@ public record OriginCatalog(
     }
 
     private Defined keepingSearchIndexes(Predicate<SearchIndexEntry> kept) {
-      return new Defined(namespace, uuid, options, indexes, building, searchIndexes.stream().filter(kept).toList(), documents);
+      return new Defined(
+          namespace,
+          uuid,
+          options,
+          indexes,
+          building,
+          searchIndexes.stream().filter(kept).toList(),
+          documents);
     }
 
     private Doc encode() {
@@ -126,7 +133,9 @@ public record OriginCatalog(
 
   public OriginCatalog keepingSearchIndexes(Predicate<SearchIndexEntry> kept) {
     return new OriginCatalog(
-        databases, collections.stream().map(each -> each.keepingSearchIndexes(kept)).toList(), views);
+        databases,
+        collections.stream().map(each -> each.keepingSearchIndexes(kept)).toList(),
+        views);
   }
 
   /** The form in which it travels. */

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.document.bson.DocWriter;
-import java.util.List;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.invariant.Invariant;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -42,7 +42,9 @@ final class IndexFeed {
   private volatile long fillEnd;
 
   /**
-   * The files of 0.8.0 lack the records that were too large, and do not tell which. So all are put once more, which costs little for those that are there. This is the record id that the sweep has reached.
+   * The files of 0.8.0 lack the records that were too large, and do not tell which. So all are put
+   * once more, which costs little for those that are there. This is the record id that the sweep
+   * has reached.
    */
   private long swept;
 
@@ -267,7 +269,8 @@ final class IndexFeed {
   }
 
   private void makeDurable() throws IOException {
-    files.commit(new DocWriter().copyAll(watermarks.note(handle.index())).put(SWEPT, swept).build());
+    files.commit(
+        new DocWriter().copyAll(watermarks.note(handle.index())).put(SWEPT, swept).build());
     committed = watermarks;
   }
 

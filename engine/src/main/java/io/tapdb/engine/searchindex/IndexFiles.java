@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import java.util.List;
 import io.tapdb.document.bson.Doc;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The files of one search index. Methods that may throw an {@link IOException} are called by one

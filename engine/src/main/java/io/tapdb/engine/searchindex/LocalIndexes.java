@@ -97,7 +97,8 @@ final class LocalIndexes {
     versions(collection, index).forEach(version -> all.add(version.status()));
     String refusal = refusal(collection, index);
     if (refusal != null) {
-      all.addFirst(new VersionStatus(index, false, refusal, 0, 0, 0, LeftOut.NONE, 0, 0, false, false));
+      all.addFirst(
+          new VersionStatus(index, false, refusal, 0, 0, 0, LeftOut.NONE, 0, 0, false, false));
     }
     return all;
   }

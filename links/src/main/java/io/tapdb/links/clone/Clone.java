@@ -252,7 +252,10 @@ final class Clone implements CopyRounds.Owner {
         request.author(),
         author -> CloneNeeds.ofSearchIndexes(request.target(), definitions, author));
     boolean plain = definitions.stream().allMatch(each -> each.dictionaries().isEmpty());
-    raiseLevel(plain ? FeatureLevel.SEARCH_INDEXES : FeatureLevel.DICTIONARIES, "clones of search indexes", then);
+    raiseLevel(
+        plain ? FeatureLevel.SEARCH_INDEXES : FeatureLevel.DICTIONARIES,
+        "clones of search indexes",
+        then);
   }
 
   private void raiseLevel(int level, String feature, Runnable then) {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.cluster;
 
-import io.tapdb.engine.define.CopiedSearchIndexes;
-import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.DatabaseRole;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.cluster.CatalogReconciler;
 import io.tapdb.engine.cluster.LinkSteps;
 import io.tapdb.engine.cluster.OriginCatalog;
+import io.tapdb.engine.define.CopiedSearchIndexes;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.links.feed.FeedMessage;
@@ -70,7 +70,7 @@ final class CatalogRounds {
     this.displaced = displaced;
     this.authors = levels.ofAuthors(this::startOver);
     this.search = levels.ofSearchIndexes(this::startOver);
-this.dictionaries = levels.ofDictionaries(this::startOver);
+    this.dictionaries = levels.ofDictionaries(this::startOver);
   }
 
   ReplicaLevel authors() {

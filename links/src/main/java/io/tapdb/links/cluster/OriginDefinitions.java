@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.cluster;
 
-import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.ReadView;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.cluster.CarriedDefinitions;
 import io.tapdb.engine.cluster.WantedIndexes;
 import io.tapdb.engine.follow.FollowHooks;
@@ -132,8 +132,7 @@ final class OriginDefinitions implements FollowHooks {
     buildFailure = null;
     Next first =
         catalogs.prepareLevels(
-            defines(batch, each -> each.has(LinkOptions.SIGNED)),
-            searchIndexesIn(batch));
+            defines(batch, each -> each.has(LinkOptions.SIGNED)), searchIndexesIn(batch));
     if (!(first instanceof Next.Proceed)) {
       return first;
     }
@@ -151,7 +150,10 @@ final class OriginDefinitions implements FollowHooks {
     if (!defines(batch, any -> true)) {
       return List.of();
     }
-    return batch.entries().stream().flatMap(entry -> definitionsIn(entry).stream()).flatMap(definition -> definition.searchIndex().stream()).toList();
+    return batch.entries().stream()
+        .flatMap(entry -> definitionsIn(entry).stream())
+        .flatMap(definition -> definition.searchIndex().stream())
+        .toList();
   }
 
   private static boolean defines(OriginBatch batch, Predicate<Doc> kind) {

@@ -28,7 +28,13 @@ public final class ReplicaLevels {
   }
 
   ReplicaLevel ofDictionaries(Runnable wantCatalog) {
-    return new ReplicaLevel(FeatureLevel.DICTIONARIES, "analyzers with dictionaries", () -> true, levels, clock, wantCatalog);
+    return new ReplicaLevel(
+        FeatureLevel.DICTIONARIES,
+        "analyzers with dictionaries",
+        () -> true,
+        levels,
+        clock,
+        wantCatalog);
   }
 
   ReplicaLevel ofSearchIndexes(Runnable wantCatalog) {

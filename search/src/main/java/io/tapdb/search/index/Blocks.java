@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
-import java.util.function.Function;
-import java.util.Objects;
-import io.tapdb.search.schema.Omissions;
-import org.apache.lucene.index.Term;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.search.schema.IndexSchema;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.util.StringHelper;
 
@@ -76,13 +76,20 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
   }
 
   /**
-   * Writes a record. If Lucene refuses it, it is written without its fields, and with a note of that.
+   * Writes a record. If Lucene refuses it, it is written without its fields, and with a note of
+   * that.
    *
    * @param mapper the {@link IndexSchema#mapper} for this writer
    * @param replaces whether the writer may have an earlier version
    * @return what is left out of the record; usually null
    */
-  String write(IndexWriter writer, Function<Doc, List<Document>> mapper, long recordId, Doc record, long hash, boolean replaces)
+  String write(
+      IndexWriter writer,
+      Function<Doc, List<Document>> mapper,
+      long recordId,
+      Doc record,
+      long hash,
+      boolean replaces)
       throws IOException {
     Term earlier = replaces ? RecordField.term(recordId) : null;
     List<Document> block;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
-import org.apache.lucene.index.MultiReader;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
@@ -11,16 +10,15 @@ import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.lucene.index.DirectoryReader;
-import org.apache.lucene.index.FieldInfos;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.SegmentCommitInfo;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.IOUtils;
@@ -160,7 +158,14 @@ public final class LuceneIndex implements IndexFiles {
     if (record == null) {
       open.deleteDocuments(RecordField.term(recordId));
     } else {
-      refusal = blocks.write(open, blocks.schema().mapper(/* overlay= */ false), recordId, record, now.getAsLong(), isUnknown || old.isPresent());
+      refusal =
+          blocks.write(
+              open,
+              blocks.schema().mapper(/* overlay= */ false),
+              recordId,
+              record,
+              now.getAsLong(),
+              isUnknown || old.isPresent());
     }
     bufferBytes = open.ramBytesUsed() + (long) ID_BYTES * unrefreshed.size();
     return refusal;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
-import io.tapdb.engine.searchindex.LeftOut;
-import io.tapdb.search.schema.Omissions;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
+import io.tapdb.engine.searchindex.LeftOut;
 import io.tapdb.engine.searchindex.Searchable;
 import io.tapdb.search.cost.MeteredSearcher;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.RecordField;
 import java.io.IOException;
 import java.util.ArrayList;

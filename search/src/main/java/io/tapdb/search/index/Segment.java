@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.index;
 
-import org.apache.lucene.document.Document;
-import java.util.function.Function;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.apache.lucene.document.Document;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexWriter;

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.phrase;
 
+import io.tapdb.document.WorkMeter;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import io.tapdb.document.WorkMeter;
 import java.util.stream.LongStream;
 
 /**
  * Finds the wordings of a {@link WordGraph} in one document.
  *
- * <p>A wording matches from a start if each word lies at most {@code slop} positions after its place, and a repeated word has a position for each time. A word that is missing tells how much later the start would have to be, so starts are skipped and not tried one by one.
+ * <p>A wording matches from a start if each word lies at most {@code slop} positions after its
+ * place, and a repeated word has a position for each time. A word that is missing tells how much
+ * later the start would have to be, so starts are skipped and not tried one by one.
  */
 final class GraphMatcher {
   private static final long NEVER = Long.MAX_VALUE;

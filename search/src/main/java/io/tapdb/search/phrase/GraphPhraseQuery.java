@@ -1,35 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.phrase;
 
-import org.jspecify.annotations.Nullable;
+import io.tapdb.search.cost.SearchCost;
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.CollectionStatistics;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.Explanation;
-import java.io.IOException;
-import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.search.IndexSearcher;
-import org.apache.lucene.index.LeafReader;
-import org.apache.lucene.index.LeafReaderContext;
-import java.util.List;
-import org.apache.lucene.index.NumericDocValues;
-import java.util.Objects;
-import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.ScorerSupplier;
-import io.tapdb.search.cost.SearchCost;
-import org.apache.lucene.index.Term;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TermStatistics;
 import org.apache.lucene.search.TwoPhaseIterator;
 import org.apache.lucene.search.Weight;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Matches any wording of a {@link WordGraph} as a phrase. Lucene makes a query for each wording; this one reads each word once. A document scores as the phrase of the first wording that it has.
+ * Matches any wording of a {@link WordGraph} as a phrase. Lucene makes a query for each wording;
+ * this one reads each word once. A document scores as the phrase of the first wording that it has.
  */
 public final class GraphPhraseQuery extends Query {
   private static final int[] NO_POSITIONS = {};
@@ -47,7 +49,8 @@ public final class GraphPhraseQuery extends Query {
   }
 
   @Override
-  public Weight createWeight(IndexSearcher searcher, ScoreMode mode, float boost) throws IOException {
+  public Weight createWeight(IndexSearcher searcher, ScoreMode mode, float boost)
+      throws IOException {
     return new GraphWeight(searcher, boost);
   }
 
@@ -72,14 +75,17 @@ public final class GraphPhraseQuery extends Query {
       super(GraphPhraseQuery.this);
       this.searcher = searcher;
       this.boost = boost;
-      candidates = searcher.createWeight(searcher.rewrite(candidates()), ScoreMode.COMPLETE_NO_SCORES, 1);
+      candidates =
+          searcher.createWeight(searcher.rewrite(candidates()), ScoreMode.COMPLETE_NO_SCORES, 1);
       ofField = searcher.collectionStatistics(field);
     }
 
     @Override
     public @Nullable ScorerSupplier scorerSupplier(LeafReaderContext leaf) throws IOException {
       Scorer some = candidates.scorer(leaf);
-      return some == null ? null : new DefaultScorerSupplier(new GraphScorer(this, leaf.reader(), some.iterator()));
+      return some == null
+          ? null
+          : new DefaultScorerSupplier(new GraphScorer(this, leaf.reader(), some.iterator()));
     }
 
     float score(int[] wording, float frequency, long norm) throws IOException {
@@ -94,7 +100,8 @@ public final class GraphPhraseQuery extends Query {
       if (ofTerms[number] == null) {
         Term term = graph.terms().get(number);
         IndexReader index = searcher.getIndexReader();
-        ofTerms[number] = searcher.termStatistics(term, index.docFreq(term), index.totalTermFreq(term));
+        ofTerms[number] =
+            searcher.termStatistics(term, index.docFreq(term), index.totalTermFreq(term));
       }
       return ofTerms[number];
     }
@@ -103,7 +110,10 @@ public final class GraphPhraseQuery extends Query {
     public Explanation explain(LeafReaderContext leaf, int document) throws IOException {
       Scorer scorer = scorer(leaf);
       TwoPhaseIterator phases = scorer == null ? null : scorer.twoPhaseIterator();
- return scorer != null && phases != null && phases.approximation().advance(document) == document && phases.matches()
+      return scorer != null
+              && phases != null
+              && phases.approximation().advance(document) == document
+              && phases.matches()
           ? Explanation.match(scorer.score(), getQuery().toString())
           : Explanation.noMatch("no wording of the phrase");
     }
@@ -125,13 +135,15 @@ public final class GraphPhraseQuery extends Query {
 
     private int positionsOf = -1;
 
-    GraphScorer(GraphWeight weight, LeafReader segment, DocIdSetIterator candidates) throws IOException {
+    GraphScorer(GraphWeight weight, LeafReader segment, DocIdSetIterator candidates)
+        throws IOException {
       this.weight = weight;
       norms = segment.getNormValues(field);
       for (int term = 0; term < postings.length; term++) {
         postings[term] = segment.postings(graph.terms().get(term), PostingsEnum.POSITIONS);
       }
-      phases = new TwoPhaseIterator(candidates) {
+      phases =
+          new TwoPhaseIterator(candidates) {
             @Override
             public boolean matches() throws IOException {
               return matcher().next();
@@ -159,7 +171,8 @@ public final class GraphPhraseQuery extends Query {
         if (word != null && word.docID() < docID()) {
           word.advance(docID());
         }
-        positions[term] = word != null && word.docID() == docID() ? new int[word.freq()] : NO_POSITIONS;
+        positions[term] =
+            word != null && word.docID() == docID() ? new int[word.freq()] : NO_POSITIONS;
         for (int i = 0; i < positions[term].length; i++) {
           positions[term][i] = word.nextPosition();
         }
@@ -207,7 +220,9 @@ public final class GraphPhraseQuery extends Query {
   @Override
   public void visit(QueryVisitor visitor) {
     if (visitor.acceptField(field)) {
-      visitor.getSubVisitor(BooleanClause.Occur.SHOULD, this).consumeTerms(this, terms().toArray(Term[]::new));
+      visitor
+          .getSubVisitor(BooleanClause.Occur.SHOULD, this)
+          .consumeTerms(this, terms().toArray(Term[]::new));
     }
   }
 
@@ -218,7 +233,9 @@ public final class GraphPhraseQuery extends Query {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof GraphPhraseQuery phrase && graph.equals(phrase.graph) && slop == phrase.slop;
+    return other instanceof GraphPhraseQuery phrase
+        && graph.equals(phrase.graph)
+        && slop == phrase.slop;
   }
 
   @Override

@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.phrase;
 
-import java.util.ArrayList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 import org.apache.lucene.analysis.tokenattributes.PositionLengthAttribute;
-import org.apache.lucene.index.Term;
 import org.apache.lucene.analysis.tokenattributes.TermToBytesRefAttribute;
-import org.apache.lucene.analysis.TokenStream;
-import java.util.TreeMap;
+import org.apache.lucene.index.Term;
+
 /**
- * The words of a phrase with their synonyms. Each way from the first node to the last is one wording, and their number is the product of the choices.
+ * The words of a phrase with their synonyms. Each way from the first node to the last is one
+ * wording, and their number is the product of the choices.
  *
  * @param nodes the edges that leave each node but the last, which all lead to later nodes
  * @param terms the different words
@@ -48,13 +50,17 @@ public record WordGraph(List<List<Edge>> nodes, List<Term> terms) {
       leaving.getLast().add(new Token(term, position + span.getPositionLength()));
     }
     return new WordGraph(
-        leaving.stream().map(node -> node.stream().map(token -> edge(token, nodeAt)).distinct().toList()).toList(),
+        leaving.stream()
+            .map(node -> node.stream().map(token -> edge(token, nodeAt)).distinct().toList())
+            .toList(),
         List.copyOf(terms.keySet()));
   }
 
   private static Edge edge(Token token, NavigableMap<Integer, Integer> nodeAt) {
     Map.Entry<Integer, Integer> next = nodeAt.ceilingEntry(token.end());
-    return next == null ? new Edge(token.term(), nodeAt.size(), 1) : new Edge(token.term(), next.getValue(), 1 + next.getKey() - token.end());
+    return next == null
+        ? new Edge(token.term(), nodeAt.size(), 1)
+        : new Edge(token.term(), next.getValue(), 1 + next.getKey() - token.end());
   }
 
   /** The number of ways. */

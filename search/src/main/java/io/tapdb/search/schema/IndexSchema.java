@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.schema;
 
-import java.util.function.Function;
-import org.apache.lucene.index.IndexReader;
-import java.util.Set;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.search.cost.MeteredSearcher;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.document.Document;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.similarities.Similarity;
@@ -23,13 +22,15 @@ import org.apache.lucene.search.similarities.Similarity;
  */
 public interface IndexSchema extends AutoCloseable {
   /**
-   * The documents of a record as one block: embedded ones first, the root last. The caller
-   * adds the {@link RecordField} to each. A name always has the same type of field. Fields beyond the bounds are noted as {@link Omissions}. If this or Lucene throws, all fields are left out.
+   * The documents of a record as one block: embedded ones first, the root last. The caller adds the
+   * {@link RecordField} to each. A name always has the same type of field. Fields beyond the bounds
+   * are noted as {@link Omissions}. If this or Lucene throws, all fields are left out.
    */
   List<Document> documents(Doc record);
 
   /**
-   * Makes the {@link #documents} of records that share a bound on their fields. Used by one thread at a time.
+   * Makes the {@link #documents} of records that share a bound on their fields. Used by one thread
+   * at a time.
    *
    * @param overlay whether they go into one segment on the heap, and not into the files
    */

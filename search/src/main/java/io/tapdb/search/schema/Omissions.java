@@ -1,25 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.schema;
 
-import java.util.ArrayList;
-import org.apache.lucene.index.BinaryDocValues;
-import org.apache.lucene.document.BinaryDocValuesField;
-import org.apache.lucene.util.Bits;
-import org.apache.lucene.util.BytesRef;
 import io.tapdb.document.bson.Doc;
-import org.apache.lucene.search.DocIdSetIterator;
-import org.apache.lucene.index.DocValues;
 import io.tapdb.document.bson.DocWriter;
-import org.apache.lucene.document.Document;
-import java.io.IOException;
-import org.apache.lucene.index.LeafReader;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.searchindex.LeftOut;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.tapdb.document.bson.Value;
+import org.apache.lucene.document.BinaryDocValuesField;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.index.BinaryDocValues;
+import org.apache.lucene.index.DocValues;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.BytesRef;
+
 /**
- * The fields that an index leaves out of one record. The note about them is a part of the record's last document in Lucene, so it survives a restart and ends with the record.
+ * The fields that an index leaves out of one record. The note about them is a part of the record's
+ * last document in Lucene, so it survives a restart and ends with the record.
  */
 public final class Omissions {
   /** The doc values that hold the notes, which are the examples of a {@link LeftOut}. */
@@ -45,10 +47,14 @@ public final class Omissions {
     }
     Value id = record.get("_id");
     String text = id.toString();
-    DocWriter note = new DocWriter().put("_id", text.length() > MAX_CHARS ? Value.of(cut(text)) : id);
+    DocWriter note =
+        new DocWriter().put("_id", text.length() > MAX_CHARS ? Value.of(cut(text)) : id);
     note.openArray("fields");
-    reasons.forEach((path, reason) -> note.addOpen().put("path", path).put("reason", reason).close());
-    block.getLast().add(new BinaryDocValuesField(FIELD, new BytesRef(note.close().build().toByteArray())));
+    reasons.forEach(
+        (path, reason) -> note.addOpen().put("path", path).put("reason", reason).close());
+    block
+        .getLast()
+        .add(new BinaryDocValuesField(FIELD, new BytesRef(note.close().build().toByteArray())));
   }
 
   private static String cut(String text) {

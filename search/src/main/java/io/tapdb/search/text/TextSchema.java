@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.search.text.field.DeadFields;
-import java.util.function.Function;
-import org.apache.lucene.index.IndexReader;
-import io.tapdb.search.text.field.LivePaths;
-import java.util.Set;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
@@ -21,7 +16,9 @@ import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.WriterUse;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
+import io.tapdb.search.text.field.DeadFields;
 import io.tapdb.search.text.field.DynamicPaths;
+import io.tapdb.search.text.field.LivePaths;
 import io.tapdb.search.text.field.LuceneField;
 import io.tapdb.search.text.field.RecordMapper;
 import io.tapdb.search.text.query.Fields;
@@ -29,13 +26,15 @@ import io.tapdb.search.text.query.Levels;
 import io.tapdb.search.text.query.Translator;
 import io.tapdb.search.vector.VectorFields;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.DelegatingAnalyzerWrapper;
 import org.apache.lucene.document.Document;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.search.CollectionStatistics;
 import org.apache.lucene.search.TermStatistics;
@@ -76,7 +75,8 @@ public final class TextSchema implements IndexSchema {
   }
 
   private List<Document> map(Doc record, DynamicPaths paths) {
-    return new RecordMapper(definition, index.analyzers(), paths, index.vectors()).map(record, analyzer);
+    return new RecordMapper(definition, index.analyzers(), paths, index.vectors())
+        .map(record, analyzer);
   }
 
   @Override
@@ -155,8 +155,8 @@ public final class TextSchema implements IndexSchema {
     @Override
     protected Analyzer getWrappedAnalyzer(String field) {
       if (byField.size() > MAX_CACHED) {
- byField.clear();
-}
+        byField.clear();
+      }
       return byField.computeIfAbsent(field, name -> analysis(textType(name)).analyzer());
     }
 

@@ -60,10 +60,10 @@ final class FilterTerms implements FilterPaths {
               terms.add(term(value));
             }
           });
-// the term EXISTS is no value
-if (!terms.isEmpty() && budget.take(path.text(), terms.size() - 1)) {
-      terms.forEach(term -> into.add(new StringField(name(path), term, Field.Store.NO)));
-}
+      // the term EXISTS is no value
+      if (!terms.isEmpty() && budget.take(path.text(), terms.size() - 1)) {
+        terms.forEach(term -> into.add(new StringField(name(path), term, Field.Store.NO)));
+      }
     }
   }
 

@@ -2,6 +2,7 @@
 package io.tapdb.search.vector;
 
 import io.tapdb.search.schema.Omissions;
+
 /** Bounds the heap for one record, whose values take a hundred times their size as fields. */
 final class ValueBudget {
   private static final int MAX_VALUES = 100_000;
@@ -20,7 +21,9 @@ final class ValueBudget {
   /** Counts the nested documents or filter values at a path, or notes that they are left out. */
   boolean take(String path, int values) {
     if (!hasRoom(values)) {
-      omissions.add(path, "the document has more than " + MAX_VALUES + " nested documents and values for filters");
+      omissions.add(
+          path,
+          "the document has more than " + MAX_VALUES + " nested documents and values for filters");
       return false;
     }
     left -= values;

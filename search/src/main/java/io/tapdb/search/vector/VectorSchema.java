@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.vector;
 
-import io.tapdb.search.schema.Omissions;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
@@ -13,6 +12,7 @@ import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.document.search.vector.VectorQuery;
 import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.IndexSchema;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,14 +61,16 @@ public final class VectorSchema implements IndexSchema {
   public List<Document> documents(Doc record) {
     Omissions omissions = new Omissions();
     ValueBudget budget = new ValueBudget(omissions);
-    Document root = filled(nestedRoot == null ? new Document() : NestedRoot.newRoot(), top, record, budget);
+    Document root =
+        filled(nestedRoot == null ? new Document() : NestedRoot.newRoot(), top, record, budget);
     List<Document> block = new ArrayList<>();
     if (nestedRoot != null) {
       for (Value child : nestedRoot.children(record)) {
         if (!budget.take(definition.nestedRoot(), 1)) {
           break;
         }
-        block.add(filled(NestedRoot.newChild(block.size()), nested, nestedRoot.alone(child), budget));
+        block.add(
+            filled(NestedRoot.newChild(block.size()), nested, nestedRoot.alone(child), budget));
       }
     }
     block.add(root);

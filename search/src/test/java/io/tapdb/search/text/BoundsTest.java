@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.search.schema.Omissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,20 +9,19 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.document.bson.Json;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.Hits;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.text.field.DynamicPaths;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.lucene.document.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Goal: what is small to send and large to serve is refused or left out, by a bound that is named. */
+/**
+ * Goal: what is small to send and large to serve is refused or left out, by a bound that is named.
+ */
 class BoundsTest {
   private static final Operation KILLED =
       () -> {
@@ -40,7 +38,9 @@ class BoundsTest {
     TextIndex index = TextIndex.dynamic("{a: 'w1', b: 'w2'}");
     assertThat(index.matches("text: {path: 'a', query: '" + words(1024) + "'}")).isEqualTo("1");
     index.refuses("text: {path: 'a', query: '" + words(1025) + "'}", "1024 words");
-    index.refuses("text: {path: [" + "'a', ".repeat(60) + "'b'], query: '" + words(600) + "'}", "32768 terms");
+    index.refuses(
+        "text: {path: [" + "'a', ".repeat(60) + "'b'], query: '" + words(600) + "'}",
+        "32768 terms");
     index.refuses("text: {path: 'a', fuzzy: {}, query: '" + words(300) + "'}", "256 fuzzy");
     index.refuses(
         "compound: {must: {".repeat(40) + "exists: {path: 'a'}" + "}}".repeat(40), "nested");
@@ -78,15 +78,20 @@ class BoundsTest {
 
   @Test
   void tooManyGramsAreLeftOutBeforeTheyAreMadeAndTheWordsStay() {
-    TextIndex index = TextIndex.ofField("[{type: 'string'}, {type: 'autocomplete', tokenization: 'nGram'}]", "{a: 'tea" + " ".repeat(1_000_000) + "'}");
+    TextIndex index =
+        TextIndex.ofField(
+            "[{type: 'string'}, {type: 'autocomplete', tokenization: 'nGram'}]",
+            "{a: 'tea" + " ".repeat(1_000_000) + "'}");
     assertThat(leftOut(index)).contains("for autocomplete", "too much text");
     assertThat(index.matches("text: {path: 'a', query: 'tea'}")).isEqualTo("1");
   }
 
   @Test
   void aDocumentIsBoundedByItsDifferentTerms() {
-    TextIndex index = new TextIndex("{mappings: {fields: {a: {type: 'autocomplete'}, b: {type: 'autocomplete'}}}}",
-        "{a: '" + words(60_000) + "', b: '" + "green tea ".repeat(5000) + "'}");
+    TextIndex index =
+        new TextIndex(
+            "{mappings: {fields: {a: {type: 'autocomplete'}, b: {type: 'autocomplete'}}}}",
+            "{a: '" + words(60_000) + "', b: '" + "green tea ".repeat(5000) + "'}");
     assertThat(leftOut(index)).contains("different words");
     assertThat(index.matches("autocomplete: {path: 'a', query: 'w1'}")).isEmpty();
     assertThat(index.matches("autocomplete: {path: 'b', query: 'gre'}")).isEqualTo("1");
@@ -94,7 +99,8 @@ class BoundsTest {
 
   @Test
   void aDocumentIsBoundedByItsValues() {
-    TextIndex index = TextIndex.dynamic("{before: 1, a: [" + "1, ".repeat(150_000) + "1], after: 1}", "{a: 1}");
+    TextIndex index =
+        TextIndex.dynamic("{before: 1, a: [" + "1, ".repeat(150_000) + "1], after: 1}", "{a: 1}");
     assertThat(leftOut(index)).contains("too many values");
     assertThat(index.matches("equals: {path: 'a', value: 1}")).isEqualTo("2");
     assertThat(index.matches("equals: {path: 'before', value: 1}")).isEqualTo("1");
@@ -104,8 +110,14 @@ class BoundsTest {
   @Test
   @Tag("full")
   void countlessKeysOrEmbeddedDocumentsCostOnlyTheirField() {
-    TextIndex index = new TextIndex("{mappings: {dynamic: true, fields: {e: {type: 'embeddedDocuments', dynamic: true}}}}",
-        "{e: [" + "{n: 1}, ".repeat(150_000) + "{}], m: {" + words(150_000).replace(" ", ": 1, ") + ": 1}, t: 'tea'}");
+    TextIndex index =
+        new TextIndex(
+            "{mappings: {dynamic: true, fields: {e: {type: 'embeddedDocuments', dynamic: true}}}}",
+            "{e: ["
+                + "{n: 1}, ".repeat(150_000)
+                + "{}], m: {"
+                + words(150_000).replace(" ", ": 1, ")
+                + ": 1}, t: 'tea'}");
     assertThat(index.matches("text: {path: 't', query: 'tea'}")).isEqualTo("1");
     assertThat(index.schema.documents(index.record(1))).hasSize(1);
   }

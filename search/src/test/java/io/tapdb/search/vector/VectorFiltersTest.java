@@ -1,14 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.vector;
 
-import org.apache.lucene.document.Document;
-import java.util.stream.IntStream;
-import io.tapdb.document.search.vector.VectorDefinition;
-import io.tapdb.search.schema.Omissions;
 import static io.tapdb.search.vector.TestIndex.floats;
 import static io.tapdb.search.vector.TestIndex.ids;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.QueryFixture;
 import io.tapdb.document.bson.Doc;
@@ -18,13 +13,16 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.RandomQuery;
+import io.tapdb.document.search.vector.VectorDefinition;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.vector.TestIndex.Hit;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.lucene.document.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,7 +114,11 @@ class VectorFiltersTest {
 
   @Test
   void tooManyValuesAreLeftOutAndTheirRecordIsNot() {
-    Value many = Value.arrayOf(IntStream.rangeClosed(0, 100_000).mapToObj(i -> Value.of(new DocWriter().put("n", i).build())).toList());
+    Value many =
+        Value.arrayOf(
+            IntStream.rangeClosed(0, 100_000)
+                .mapToObj(i -> Value.of(new DocWriter().put("n", i).build()))
+                .toList());
     try (VectorSchema schema = new VectorSchema(VectorDefinition.parse(Json.parse(NESTED)))) {
       for (String path : List.of("parts", "shop")) {
         List<Document> block = schema.documents(new DocWriter().put(path, many).build());

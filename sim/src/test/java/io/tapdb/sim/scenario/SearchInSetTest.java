@@ -120,7 +120,8 @@ class SearchInSetTest {
       primary.ok(CREATE);
       assertThat(primary.markedLevel()).isEqualTo(FeatureLevel.SEARCH_INDEXES);
 
-      String polish = "{updateSearchIndex: 'c', name: 'default', definition: {mappings: {}, analyzer: 'lucene.polish'}}";
+      String polish =
+          "{updateSearchIndex: 'c', name: 'default', definition: {mappings: {}, analyzer: 'lucene.polish'}}";
       assertThat(primary.run("test", polish).get("code").int32()).isEqualTo(238);
       set.member(2).kill();
       set.member(2).restartKnowing(FeatureLevel.DICTIONARIES);

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search.text;
 
-import java.util.EnumSet;
-import io.tapdb.document.search.LanguageDictionary;
-import java.util.Set;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.vector.VectorField;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Parses one definition of type {@code search}, and fills in its defaults. */
 final class DefinitionParser {
@@ -36,9 +36,10 @@ final class DefinitionParser {
   TextDefinition definition(Spec spec) {
     for (AnalyzerChain chain : spec.each("analyzers", AnalyzerChain::parse)) {
       addOnce(analyzers, chain.name(), chain, "analyzers");
- if (chain.tokenFilters().stream().anyMatch(step -> step.get("type").string().equals("stempel"))) {
- dictionaries.add(LanguageDictionary.POLISH);
-}
+      if (chain.tokenFilters().stream()
+          .anyMatch(step -> step.get("type").string().equals("stempel"))) {
+        dictionaries.add(LanguageDictionary.POLISH);
+      }
     }
     analyzer = analyzerName(spec, "analyzer", AnalyzerNames.STANDARD);
     searchAnalyzer = analyzerName(spec, "searchAnalyzer", analyzer);
@@ -54,7 +55,8 @@ final class DefinitionParser {
     // These two tune MongoDB's files, and change no result.
     spec.integer("numPartitions", 1, 64, 1);
     SortKey.parseAll(spec);
-    return new TextDefinition(levels, searchAnalyzer, analyzers, synonyms, List.copyOf(vectors), dictionaries);
+    return new TextDefinition(
+        levels, searchAnalyzer, analyzers, synonyms, List.copyOf(vectors), dictionaries);
   }
 
   private static <T> void addOnce(Map<String, T> all, String name, T value, String place) {
@@ -67,7 +69,7 @@ final class DefinitionParser {
     String name = spec.text(field, otherwise);
     if (!analyzers.containsKey(name)) {
       AnalyzerNames.check(spec, field, name);
-LanguageDictionary.of(name).ifPresent(dictionaries::add);
+      LanguageDictionary.of(name).ifPresent(dictionaries::add);
     }
     return name;
   }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search.text;
 
-import io.tapdb.document.search.LanguageDictionary;
-import java.util.Set;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.vector.VectorField;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The definition of an index of type {@code search}.
@@ -23,7 +23,8 @@ public record TextDefinition(
     String searchAnalyzer,
     Map<String, AnalyzerChain> analyzers,
     Map<String, Synonyms> synonyms,
-    List<VectorField> vectors, Set<LanguageDictionary> dictionaries)
+    List<VectorField> vectors,
+    Set<LanguageDictionary> dictionaries)
     implements SearchDefinition {
   /** A collection of synonyms, and the analyzer for its words. */
   public record Synonyms(String name, String analyzer, String collection) {}

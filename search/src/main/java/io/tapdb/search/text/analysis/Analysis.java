@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.QueryMemory;
+import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.search.cost.SearchCost;
@@ -16,7 +16,6 @@ import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 import org.apache.lucene.analysis.tokenattributes.PositionLengthAttribute;
-import org.apache.lucene.search.IndexSearcher;
 
 /**
  * An analyzer, and what it may cost.
@@ -46,7 +45,8 @@ public record Analysis(Analyzer analyzer, double growth) {
   }
 
   public static TapdbException tooManyWords() {
-    return SearchError.of("a text of the query has more than " + Operator.MAX_CLAUSES + " words (maxClauseCount)");
+    return SearchError.of(
+        "a text of the query has more than " + Operator.MAX_CLAUSES + " words (maxClauseCount)");
   }
 
   /** The first tokens of a text in a query. */

@@ -2,13 +2,13 @@
 package io.tapdb.search.text.analysis;
 
 import io.tapdb.document.search.LanguageDictionary;
-import java.util.Optional;
 import io.tapdb.document.search.text.AnalyzerChain;
 import io.tapdb.document.search.text.Indexed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.lucene.analysis.Analyzer;
@@ -44,16 +44,21 @@ public final class Analyzers implements AutoCloseable {
         name,
         () -> {
           Optional<LanguageDictionary> dictionary = LanguageDictionary.of(name);
-          Analysis plain = dictionary.isPresent() ? DictionaryAnalyzers.of(dictionary.get()) : plain(name);
+          Analysis plain =
+              dictionary.isPresent() ? DictionaryAnalyzers.of(dictionary.get()) : plain(name);
           open.add(plain.analyzer());
-          Analyzer.ReuseStrategy reuse = dictionary.isPresent() ? new NoReuse() : Analyzer.GLOBAL_REUSE_STRATEGY;
-          return new Analysis(new Filtered(plain.analyzer(), IndexableTokens::new, reuse), plain.growth());
+          Analyzer.ReuseStrategy reuse =
+              dictionary.isPresent() ? new NoReuse() : Analyzer.GLOBAL_REUSE_STRATEGY;
+          return new Analysis(
+              new Filtered(plain.analyzer(), IndexableTokens::new, reuse), plain.growth());
         });
   }
 
   private Analysis plain(String name) {
     AnalyzerChain chain = custom.get(name);
-    return chain == null ? new Analysis(BuiltInAnalyzers.named(name), 1) : new Analysis(new ChainAnalyzer(chain), ChainAnalyzer.growth(chain));
+    return chain == null
+        ? new Analysis(BuiltInAnalyzers.named(name), 1)
+        : new Analysis(new ChainAnalyzer(chain), ChainAnalyzer.growth(chain));
   }
 
   /** Makes the words of a field of type {@code autocomplete}, of which queries consist. */
@@ -102,7 +107,8 @@ public final class Analyzers implements AutoCloseable {
     }
 
     @Override
-    public void setReusableComponents(Analyzer analyzer, String field, Analyzer.TokenStreamComponents parts) {}
+    public void setReusableComponents(
+        Analyzer analyzer, String field, Analyzer.TokenStreamComponents parts) {}
   }
 
   /** An analyzer with one more filter at its end. */

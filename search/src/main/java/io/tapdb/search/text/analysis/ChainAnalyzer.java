@@ -51,7 +51,8 @@ final class ChainAnalyzer extends Analyzer {
   }
 
   static boolean hasPattern(AnalyzerChain chain) {
-    return chain.tokenizer().has("pattern") || chain.tokenFilters().stream().anyMatch(step -> step.has("pattern"));
+    return chain.tokenizer().has("pattern")
+        || chain.tokenFilters().stream().anyMatch(step -> step.has("pattern"));
   }
 
   /** See {@link Analysis#growth}. */

@@ -1,22 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.field;
 
+import io.tapdb.document.search.text.TextDefinition;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import org.apache.lucene.codecs.FieldsProducer;
 import org.apache.lucene.index.CodecReader;
 import org.apache.lucene.index.FieldInfo;
 import org.apache.lucene.index.FieldInfos;
-import org.apache.lucene.codecs.FieldsProducer;
 import org.apache.lucene.index.FilterCodecReader;
-import java.io.IOException;
-import java.util.Iterator;
-import java.util.List;
 import org.apache.lucene.index.MergePolicy;
 import org.apache.lucene.index.OneMergeWrappingMergePolicy;
-import java.util.stream.StreamSupport;
 import org.apache.lucene.index.Terms;
-import io.tapdb.document.search.text.TextDefinition;
+
 /**
- * Hides from a merge the dynamic fields that only deleted documents have. Lucene would carry their names along for ever, so keys that come and go would fill the heap.
+ * Hides from a merge the dynamic fields that only deleted documents have. Lucene would carry their
+ * names along for ever, so keys that come and go would fill the heap.
  */
 public final class DeadFields extends FilterCodecReader {
   private final FieldInfos kept;
@@ -28,7 +30,9 @@ public final class DeadFields extends FilterCodecReader {
 
   /** A policy that chooses the same merges, and has them drop such fields. */
   public static MergePolicy droppedBy(MergePolicy policy, TextDefinition definition) {
-    return new OneMergeWrappingMergePolicy(policy, merge ->
+    return new OneMergeWrappingMergePolicy(
+        policy,
+        merge ->
             new MergePolicy.OneMerge(merge.segments) {
               @Override
               public CodecReader wrapForMerge(CodecReader segment) throws IOException {
@@ -37,7 +41,8 @@ public final class DeadFields extends FilterCodecReader {
             });
   }
 
-  private static CodecReader hiddenIn(CodecReader segment, TextDefinition definition) throws IOException {
+  private static CodecReader hiddenIn(CodecReader segment, TextDefinition definition)
+      throws IOException {
     LivePaths paths = new LivePaths(segment);
     List<FieldInfo> kept = new ArrayList<>();
     for (FieldInfo info : segment.getFieldInfos()) {
@@ -46,7 +51,9 @@ public final class DeadFields extends FilterCodecReader {
         kept.add(info);
       }
     }
-    return kept.size() == segment.getFieldInfos().size() ? segment : new DeadFields(segment, new FieldInfos(kept.toArray(FieldInfo[]::new)));
+    return kept.size() == segment.getFieldInfos().size()
+        ? segment
+        : new DeadFields(segment, new FieldInfos(kept.toArray(FieldInfo[]::new)));
   }
 
   @Override
@@ -61,7 +68,9 @@ public final class DeadFields extends FilterCodecReader {
     return new FieldsProducer() {
       @Override
       public Iterator<String> iterator() {
-        return StreamSupport.stream(all.spliterator(), false).filter(name -> kept.fieldInfo(name) != null).iterator();
+        return StreamSupport.stream(all.spliterator(), false)
+            .filter(name -> kept.fieldInfo(name) != null)
+            .iterator();
       }
 
       @Override

@@ -4,19 +4,23 @@ package io.tapdb.search.text.field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
 /**
- * Bounds the paths that an index takes up without their being named, because Lucene keeps each field on the heap. Paths are given as {@linkplain LuceneField#mark marks}. One thread admits, and any may read.
+ * Bounds the paths that an index takes up without their being named, because Lucene keeps each
+ * field on the heap. Paths are given as {@linkplain LuceneField#mark marks}. One thread admits, and
+ * any may read.
  *
- * <p>Any path gets in while there are fewer than {@link #COMMON}. A document whose keys are data can use that up alone. So there is a reserve, for paths that come a few at a time.
+ * <p>Any path gets in while there are fewer than {@link #COMMON}. A document whose keys are data
+ * can use that up alone. So there is a reserve, for paths that come a few at a time.
  */
 public final class DynamicPaths {
   public static final int COMMON = 1000;
@@ -52,7 +56,8 @@ public final class DynamicPaths {
   }
 
   /**
-   * A separate bound for a segment of an overlay, whose records may never be committed. The paths of the files do not count there, as the overlay may have deleted their documents.
+   * A separate bound for a segment of an overlay, whose records may never be committed. The paths
+   * of the files do not count there, as the overlay may have deleted their documents.
    */
   public DynamicPaths forOverlay() {
     return new DynamicPaths(admitted);
@@ -92,7 +97,8 @@ public final class DynamicPaths {
   }
 
   private boolean hasReserve(String branch) {
-    return admitted.size() < MOST && (branch.isEmpty() || branches.getOrDefault(branch, 0) < MOST_OF_BRANCH);
+    return admitted.size() < MOST
+        && (branch.isEmpty() || branches.getOrDefault(branch, 0) < MOST_OF_BRANCH);
   }
 
   private void add(String mark) {

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.field;
 
+import io.tapdb.document.TapdbException;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.text.analysis.Analysis;
-import org.apache.lucene.analysis.Analyzer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import org.apache.lucene.document.Document;
-import org.apache.lucene.document.Field;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.tapdb.search.schema.Omissions;
 import java.util.Set;
-import io.tapdb.document.TapdbException;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.document.Field;
+
 /**
- * Holds the fields of one record until it is known which of them fit. They are kept or left out in groups, the most costly first.
+ * Holds the fields of one record until it is known which of them fit. They are kept or left out in
+ * groups, the most costly first.
  */
 final class FieldGroups {
   /** What a field costs besides its text, in the unit of {@link Analysis#BUDGET}. */
@@ -24,10 +26,15 @@ final class FieldGroups {
   /** The cost that is left after groups were left out, so that this is not soon needed again. */
   private static final long LOW_WATER = Analysis.BUDGET / 8 * 7;
 
-  private static final Comparator<Group> CHEAPEST_FIRST = Comparator.comparingDouble(group -> group.cost);
+  private static final Comparator<Group> CHEAPEST_FIRST =
+      Comparator.comparingDouble(group -> group.cost);
 
   /** What a group has of its path. A text with too many grams is still found by its words. */
-  enum Content { VALUES, GRAMS, EMBEDDED_DOCUMENTS }
+  enum Content {
+    VALUES,
+    GRAMS,
+    EMBEDDED_DOCUMENTS
+  }
 
   /**
    * Identifies a group.
@@ -87,7 +94,8 @@ final class FieldGroups {
     }
 
     void leaveOut(String reason) {
-      omissions.add(key.path(), key.content() == Content.GRAMS ? "for autocomplete, " + reason : reason);
+      omissions.add(
+          key.path(), key.content() == Content.GRAMS ? "for autocomplete, " + reason : reason);
       leftOut = true;
       free();
       if (key.content() == Content.EMBEDDED_DOCUMENTS) {
@@ -138,7 +146,10 @@ final class FieldGroups {
 
   /** Leaves out the dynamic paths for which there is no room, and returns their marks. */
   List<String> admit(DynamicPaths paths) {
-    List<Group> dynamic = groups.values().stream().filter(group -> group.mark != null && !group.fields.isEmpty()).toList();
+    List<Group> dynamic =
+        groups.values().stream()
+            .filter(group -> group.mark != null && !group.fields.isEmpty())
+            .toList();
     Set<String> marks = new LinkedHashSet<>();
     dynamic.forEach(group -> marks.add(group.mark));
     paths.admit(marks);

@@ -1,31 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.field;
 
-import org.apache.lucene.util.Bits;
-import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.search.DocIdSetIterator;
+import io.tapdb.document.search.text.Level;
+import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.search.schema.RecordField;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.lucene.index.FieldInfo;
 import org.apache.lucene.index.FieldInfos;
 import org.apache.lucene.index.FilterLeafReader;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
-import io.tapdb.document.search.text.Level;
-import java.util.Map;
 import org.apache.lucene.index.PostingsEnum;
-import io.tapdb.search.schema.RecordField;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
-import io.tapdb.document.search.text.TextDefinition;
-import java.util.TreeSet;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.BytesRef;
+
 /**
- * Tells which paths the live documents of one segment have. Lucene's own list of fields also has those of deleted documents.
+ * Tells which paths the live documents of one segment have. Lucene's own list of fields also has
+ * those of deleted documents.
  */
 public final class LivePaths {
   /** Without the meter of a query, which would charge postings that are dropped at once. */
@@ -41,13 +43,17 @@ public final class LivePaths {
   }
 
   /** The marks of the dynamic paths that count against the bound of an index. */
-  public static Set<String> dynamic(IndexReader index, TextDefinition definition) throws IOException {
+  public static Set<String> dynamic(IndexReader index, TextDefinition definition)
+      throws IOException {
     Set<String> marks = new HashSet<>();
     for (LeafReaderContext leaf : index.leaves()) {
       LivePaths paths = new LivePaths(leaf.reader());
       for (FieldInfo info : leaf.reader().getFieldInfos()) {
         LuceneField field = LuceneField.parse(info.name);
-        if (field != null && !marks.contains(field.mark()) && field.isDynamic(definition) && paths.has(field)) {
+        if (field != null
+            && !marks.contains(field.mark())
+            && field.isDynamic(definition)
+            && paths.has(field)) {
           marks.add(field.mark());
         }
       }
@@ -58,24 +64,29 @@ public final class LivePaths {
   /** Whether documents have values at a path, and the index had no room for any of them. */
   public static boolean isRefused(IndexReader index, Level level, String path) throws IOException {
     String mark = LuceneField.mark(level.path(), path);
-    if (index.docFreq(new Term(LuceneField.REFUSED, mark)) == 0 && index.docFreq(new Term(LuceneField.FORMERLY_REFUSED, mark)) == 0) {
+    if (index.docFreq(new Term(LuceneField.REFUSED, mark)) == 0
+        && index.docFreq(new Term(LuceneField.FORMERLY_REFUSED, mark)) == 0) {
       return false;
     }
     boolean refused = false;
     for (LeafReaderContext leaf : index.leaves()) {
       LivePaths paths = new LivePaths(leaf.reader());
       FieldInfos fields = leaf.reader().getFieldInfos();
-      if (Stream.of(LuceneField.Kind.values()).anyMatch(kind -> fields.fieldInfo(kind.at(level, path)) != null)
+      if (Stream.of(LuceneField.Kind.values())
+              .anyMatch(kind -> fields.fieldInfo(kind.at(level, path)) != null)
           && paths.isLive(LuceneField.PRESENT, mark)) {
         return false;
       }
-      refused |= paths.isLive(LuceneField.REFUSED, mark) || paths.isLive(LuceneField.FORMERLY_REFUSED, mark);
+      refused |=
+          paths.isLive(LuceneField.REFUSED, mark)
+              || paths.isLive(LuceneField.FORMERLY_REFUSED, mark);
     }
     return refused;
   }
 
   /** Some records with a refused path that would now get in, or that 0.8.0 has refused. */
-  public static Set<Long> mendable(IndexReader index, DynamicPaths bound, int most) throws IOException {
+  public static Set<Long> mendable(IndexReader index, DynamicPaths bound, int most)
+      throws IOException {
     Set<Long> records = new TreeSet<>();
     int room = bound.room();
     for (LeafReaderContext leaf : index.leaves()) {

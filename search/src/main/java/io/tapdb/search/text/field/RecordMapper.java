@@ -1,31 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.field;
 
-import io.tapdb.search.text.analysis.Analysis;
-import org.apache.lucene.analysis.Analyzer;
-import io.tapdb.search.text.analysis.Analyzers;
-import java.util.ArrayList;
 import io.tapdb.document.bson.Doc;
-import org.apache.lucene.document.Document;
-import org.apache.lucene.document.Field;
 import io.tapdb.document.bson.FieldCursor;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Level;
-import java.util.List;
-import java.util.Map;
 import io.tapdb.document.search.text.Mapping;
-import org.apache.lucene.document.NumericDocValuesField;
-import io.tapdb.search.schema.Omissions;
-import java.util.Set;
-import org.apache.lucene.document.StringField;
 import io.tapdb.document.search.text.TextDefinition;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.text.ValueKind;
-import io.tapdb.search.vector.VectorFields;
+import io.tapdb.search.schema.Omissions;
+import io.tapdb.search.text.analysis.Analysis;
+import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.text.field.FieldGroups.Content;
 import io.tapdb.search.text.field.FieldGroups.Group;
+import io.tapdb.search.vector.VectorFields;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.document.Document;
+import org.apache.lucene.document.Field;
+import org.apache.lucene.document.NumericDocValuesField;
+import org.apache.lucene.document.StringField;
 
 /**
  * Maps one record to a block of Lucene's documents. Each embedded document comes before the one
@@ -33,7 +33,8 @@ import io.tapdb.search.text.field.FieldGroups.Group;
  */
 public final class RecordMapper {
   /**
-   * Bounds the memory for the paths of a record that the index does not have, which can be millions. One top-level field may use half of what is left.
+   * Bounds the memory for the paths of a record that the index does not have, which can be
+   * millions. One top-level field may use half of what is left.
    */
   private static final long UNKNOWN_PATHS_BUDGET = Analysis.BUDGET / 8;
 
@@ -65,7 +66,11 @@ public final class RecordMapper {
     }
   }
 
-  public RecordMapper(TextDefinition definition, Analyzers analyzers, DynamicPaths dynamicPaths, VectorFields vectors) {
+  public RecordMapper(
+      TextDefinition definition,
+      Analyzers analyzers,
+      DynamicPaths dynamicPaths,
+      VectorFields vectors) {
     this.definition = definition;
     this.analyzers = analyzers;
     this.dynamicPaths = dynamicPaths;
@@ -147,7 +152,9 @@ public final class RecordMapper {
       for (FieldCursor field = source.fields(); field.next(); ) {
         String name = field.name();
         List<Indexed> types = mapping.typesOf(name);
-        if (types.isEmpty() || name.indexOf('.') >= 0 || prefix.length() + name.length() > Mapping.MAX_PATH_CHARS) {
+        if (types.isEmpty()
+            || name.indexOf('.') >= 0
+            || prefix.length() + name.length() > Mapping.MAX_PATH_CHARS) {
           continue;
         }
         if (prefix.isEmpty()) {
@@ -161,7 +168,8 @@ public final class RecordMapper {
             continue;
           }
         }
-        String mark = mapping.named().containsKey(name) ? null : LuceneField.mark(level.path(), path);
+        String mark =
+            mapping.named().containsKey(name) ? null : LuceneField.mark(level.path(), path);
         value(types, path, mark, field.value());
       }
     }
@@ -187,7 +195,11 @@ public final class RecordMapper {
           markPresent(path);
           embed(embedded.level(), group(path, Content.EMBEDDED_DOCUMENTS, null), value.doc());
         } else if (fields.fits(type) && meet(path, mark)) {
-          Group group = group(path, type instanceof Indexed.Autocomplete ? Content.GRAMS : Content.VALUES, mark);
+          Group group =
+              group(
+                  path,
+                  type instanceof Indexed.Autocomplete ? Content.GRAMS : Content.VALUES,
+                  mark);
           if (!group.isLeftOut()) {
             fields.add(type, new GroupSink(group, document));
           }

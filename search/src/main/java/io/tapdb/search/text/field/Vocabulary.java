@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.field;
 
-import org.apache.lucene.document.Field;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.SearchError;
 import java.io.IOException;
@@ -11,9 +10,8 @@ import java.util.List;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.TermToBytesRefAttribute;
-import org.apache.lucene.document.Document;
+import org.apache.lucene.document.Field;
 import org.apache.lucene.index.IndexOptions;
-import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.util.StringHelper;
 
 /**
@@ -50,7 +48,8 @@ final class Vocabulary {
     int before = terms;
     try {
       for (Field field : fields) {
-        if (field.fieldType().tokenized() && field.fieldType().indexOptions() != IndexOptions.NONE) {
+        if (field.fieldType().tokenized()
+            && field.fieldType().indexOptions() != IndexOptions.NONE) {
           count(field);
         }
       }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import java.util.function.Predicate;
-import io.tapdb.search.text.field.LivePaths;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Level;
@@ -13,6 +11,7 @@ import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.ValueKind;
 import io.tapdb.search.cost.SearchCost;
 import io.tapdb.search.text.field.DynamicPaths;
+import io.tapdb.search.text.field.LivePaths;
 import io.tapdb.search.text.field.LuceneField;
 import io.tapdb.search.text.field.Scale;
 import java.io.IOException;
@@ -22,14 +21,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.lucene.index.FieldInfo;
 import org.apache.lucene.index.IndexReader;
-import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.index.Term;
-import org.apache.lucene.index.Terms;
-import org.apache.lucene.index.TermsEnum;
-import org.apache.lucene.util.BytesRef;
 
 /** Finds the fields that the paths of a query stand for, in one level of one index. */
 public record Fields(TextDefinition definition, Level level, IndexReader reader, SearchCost cost) {
@@ -98,7 +93,11 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
         for (FieldInfo info : leaf.reader().getFieldInfos()) {
           cost.meter().pass(info.name.length() + path.name().length());
           LuceneField field = LuceneField.parse(info.name);
-          boolean fits = field != null && wanted.test(field.kind()) && field.level().equals(level.path()) && path.matches(field.path());
+          boolean fits =
+              field != null
+                  && wanted.test(field.kind())
+                  && field.level().equals(level.path())
+                  && path.matches(field.path());
           if (fits && !paths.contains(field.path()) && live.has(field)) {
             paths.add(field.path());
           }

@@ -97,7 +97,9 @@ final class QueryStrings extends QueryParser {
     Fuzzy fuzzy = edits == 0 ? null : new Fuzzy(edits, 0, MAX_EXPANSIONS);
     return words.inFields(
         paths(field),
-        each -> translation.recordForHighlighting(words.term(new Term(each.name(), bytes(each, text)), fuzzy)));
+        each ->
+            translation.recordForHighlighting(
+                words.term(new Term(each.name(), bytes(each, text)), fuzzy)));
   }
 
   @Override
@@ -108,7 +110,8 @@ final class QueryStrings extends QueryParser {
         each -> {
           // a range without ends has no term that would count
           translation.countTerm(0);
-          return translation.recordForHighlighting(new KeyRange(each.name(), bytes(each, from), bytes(each, to), withFrom, withTo));
+          return translation.recordForHighlighting(
+              new KeyRange(each.name(), bytes(each, from), bytes(each, to), withFrom, withTo));
         });
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -22,7 +21,6 @@ import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.queries.mlt.MoreLikeThis;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
 

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import io.tapdb.search.phrase.GraphPhraseQuery;
-import org.apache.lucene.search.TermQuery;
-import java.util.HashSet;
-import java.util.Set;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.cost.SearchCost;
+import io.tapdb.search.phrase.GraphPhraseQuery;
 import io.tapdb.search.terms.TermAutomata;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
@@ -18,13 +15,15 @@ import io.tapdb.search.text.analysis.Thesaurus;
 import io.tapdb.search.text.analysis.Tokens;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.lucene.index.Term;
-import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermQuery;
 
 /**
  * What the translation of one request keeps across its parts: bounds, what several of them need,
@@ -43,7 +42,8 @@ final class Translation {
   private static final int STATE_BYTES = 32;
 
   static {
-    // Lucene's default of 1,024 stands in for the accounts of memory and work that a search has here
+    // Lucene's default of 1,024 stands in for the accounts of memory and work that a search has
+    // here
     IndexSearcher.setMaxClauseCount(MAX_TERMS);
   }
 
@@ -124,7 +124,7 @@ final class Translation {
 
   Query fuzzy(Term term, Operator.Fuzzy fuzzy) {
     if (fuzzyWords.add(term.text()) && fuzzyWords.size() > MAX_FUZZY_WORDS) {
- throw SearchError.of("a query has at most " + MAX_FUZZY_WORDS + " fuzzy words");
+      throw SearchError.of("a query has at most " + MAX_FUZZY_WORDS + " fuzzy words");
     }
     return automata.fuzzy(term, fuzzy, near -> countTerm(near.bytes().length));
   }

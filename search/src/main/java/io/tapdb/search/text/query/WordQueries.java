@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import io.tapdb.search.phrase.GraphPhraseQuery;
-import java.io.IOException;
-import io.tapdb.search.phrase.WordGraph;
 import io.tapdb.document.search.text.AnalyzerNames;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SearchPath;
+import io.tapdb.search.phrase.GraphPhraseQuery;
+import io.tapdb.search.phrase.WordGraph;
 import io.tapdb.search.terms.TermAutomata;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.text.analysis.AutocompleteGrams;
 import io.tapdb.search.text.analysis.Thesaurus;
 import io.tapdb.search.text.field.LuceneField;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +68,9 @@ final class WordQueries {
       List<SearchPath> paths, List<String> queries, BiFunction<Fields.Text, String, Query> query) {
     return inFields(
         paths,
-        field -> Queries.anyOf(queries, text -> translation.recordForHighlighting(query.apply(field, text))));
+        field ->
+            Queries.anyOf(
+                queries, text -> translation.recordForHighlighting(query.apply(field, text))));
   }
 
   Query text(Operator.Text text) {
@@ -223,7 +225,8 @@ final class WordQueries {
     }
 
     @Override
-    protected Query analyzeGraphPhrase(TokenStream tokens, String name, int slop) throws IOException {
+    protected Query analyzeGraphPhrase(TokenStream tokens, String name, int slop)
+        throws IOException {
       WordGraph graph = WordGraph.of(name, tokens);
       if (graph.longest() > Operator.MAX_CLAUSES) {
         throw Analysis.tooManyWords();

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
-import io.tapdb.document.search.LanguageDictionary;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.text.AnalyzerNames;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.TextDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,7 +87,8 @@ class PinnedTokensTest {
           """)
   void analyzersWithDictionaries(LanguageDictionary dictionary, String text, String terms) {
     try (Analyzers analyzers = new Analyzers(Map.of())) {
-      assertThat(String.join(",", analyzers.named(dictionary.analyzer()).first(ALL, text).terms())).isEqualTo(terms);
+      assertThat(String.join(",", analyzers.named(dictionary.analyzer()).first(ALL, text).terms()))
+          .isEqualTo(terms);
     }
   }
 
