@@ -5,15 +5,23 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
+import io.tapdb.engine.searchindex.PinnedCommit;
 import io.tapdb.engine.searchindex.SearchFiles;
+import io.tapdb.engine.searchindex.StagedFiles;
 import io.tapdb.search.index.Directories;
 import io.tapdb.search.index.LuceneIndex;
+import io.tapdb.search.index.OpenCommit;
+import io.tapdb.search.index.StagedDirectory;
 import java.io.IOException;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The search indexes of a node, in Lucene. No class of Lucene is loaded before the first index. */
 public final class LuceneFiles implements SearchFiles {
+  /** Room for a new oplog and the first flushes. */
+  private static final long SPARE_BYTES = 320L << 20;
+
   private final Directories directories;
   private final long heapBytes;
   private final Set<LanguageDictionary> dictionaries = ConcurrentHashMap.newKeySet();
@@ -36,7 +44,9 @@ public final class LuceneFiles implements SearchFiles {
 
   @Override
   public Set<String> names() throws IOException {
-    return directories.names();
+    Set<String> names = new TreeSet<>(directories.names());
+    names.removeIf(name -> name.endsWith(StagedDirectory.SUFFIX));
+    return names;
   }
 
   @Override
@@ -52,5 +62,29 @@ public final class LuceneFiles implements SearchFiles {
   @Override
   public void delete(String name) throws IOException {
     directories.delete(name);
+  }
+
+  @Override
+  public PinnedCommit pin(String name) throws IOException {
+    return OpenCommit.of(directories, name);
+  }
+
+  @Override
+  public boolean hasRoomFor(long bytes) {
+    return bytes <= directories.usableBytes() - SPARE_BYTES;
+  }
+
+  @Override
+  public StagedFiles stage(String name) throws IOException {
+    return new StagedDirectory(directories, name);
+  }
+
+  @Override
+  public void deleteStaged() throws IOException {
+    for (String name : directories.names()) {
+      if (name.endsWith(StagedDirectory.SUFFIX)) {
+        directories.delete(name);
+      }
+    }
   }
 }

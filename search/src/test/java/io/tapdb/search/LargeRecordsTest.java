@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.search.index.Directories;
 import io.tapdb.search.index.HeapDirectories;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -77,6 +78,11 @@ class LargeRecordsTest {
     @Override
     public void delete(String name) {
       heap.delete(name);
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+      heap.rename(from, to);
     }
   }
 }

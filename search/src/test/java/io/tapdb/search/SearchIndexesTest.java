@@ -34,6 +34,8 @@ import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.IndexOutput;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Goal: the life of a search index on one member, with what can happen to its files. */
 @Tag("full")
@@ -250,6 +252,26 @@ class SearchIndexesTest {
     assertThat(engine.found("tea")).hasSize(2 * MANY);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anIndexThatCannotBeWrittenKeepsOnlyItsNewestRows(boolean wasBuilt) {
+    engine.directories.full(!wasBuilt);
+    built();
+    engine.directories.full(true);
+    for (int round = 0; round < 50; round++) {
+      test.update("{}", "{$set: {t: 'tea w" + round + "'}}", true, false);
+      test.flushAll();
+      test.advanceClock(3_600_000);
+      test.flushAll();
+      engine.settle();
+    }
+    assertThat(rows()).isLessThan(wasBuilt ? 30 * MANY : 5 * MANY);
+
+    engine.directories.full(false);
+    engine.settle();
+    assertThat(engine.found("w49")).hasSize(MANY);
+  }
+
   private int rows() {
     int table = engine.collection().searchIndex("default").table();
     int count = 0;
@@ -278,15 +300,11 @@ class SearchIndexesTest {
       flipABit(files, files.listAll()[i]);
       test.restart();
       engine.settle();
-      assertThat(test.engine().search().scrubAfter("")).isPresent();
+      engine.directories.names().forEach(test.engine().search()::suspect);
       engine.settle();
       assertThat(engine.count("rebuilds")).isEqualTo(i + 1L);
       assertThat(engine.found("tea")).hasSize(MANY);
     }
-    test.engine().search().stop();
-    assertThat(test.engine().search().scrubAfter(""))
-        .as("a scrub that would delay a stop")
-        .isEmpty();
   }
 
   private static void flipABit(Directory files, String name) throws IOException {
@@ -294,10 +312,7 @@ class SearchIndexesTest {
     try (IndexInput in = files.openInput(name, IOContext.READONCE)) {
       in.readBytes(bytes, 0, bytes.length);
     }
-    // Lucene pads the parts of a compound file, and checks only the parts
-    for (int at = bytes.length / 2; at < bytes.length / 2 + Long.BYTES; at++) {
-      bytes[at] = (byte) (bytes[at] ^ 1);
-    }
+    bytes[bytes.length / 2] = (byte) (bytes[bytes.length / 2] ^ 1);
     files.deleteFile(name);
     try (IndexOutput out = files.createOutput(name, IOContext.DEFAULT)) {
       out.writeBytes(bytes, bytes.length);

@@ -26,7 +26,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
   /**
    * What was found of one backup.
    *
-   * @param sound whether all its files are there and undamaged
+   * @param sound whether all files that a restore needs are there and undamaged
    * @param reachMillis up to when the followed oplog continues it
    */
   public record Checked(BackupManifest backup, boolean sound, long reachMillis) {}
@@ -123,7 +123,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
         if (!sound.containsKey(file)) {
           sound.put(file, isSound(file));
         }
-        all &= sound.get(file);
+        all &= sound.get(file) || file.isDispensable();
       }
       if (all) {
         RestorePlan plan = RestorePlan.of(directory, backup.name());
@@ -155,7 +155,11 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
         directory.read(file, buffer, (offset, bytes, length) -> progress.accept(length));
         return true;
       } catch (TapdbException damaged) {
-        problems.add(damaged.getMessage());
+        problems.add(
+            damaged.getMessage()
+                + (file.isDispensable()
+                    ? "; a restored node builds that search index instead"
+                    : ""));
         return false;
       }
     }

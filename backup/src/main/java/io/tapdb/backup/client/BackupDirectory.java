@@ -304,7 +304,8 @@ public final class BackupDirectory {
     }
   }
 
-  private void readAsFetched(StoredFile file, byte[] buffer, Pieces to) throws IOException {
+  /** The same for a caller that verifies the checksums in the file. */
+  void readAsFetched(StoredFile file, byte[] buffer, Pieces to) throws IOException {
     FileSum sum = new FileSum();
     try (InputStream in = open(file.path())) {
       int length;

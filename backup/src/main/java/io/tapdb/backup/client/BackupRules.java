@@ -5,6 +5,20 @@ package io.tapdb.backup.client;
 public interface BackupRules {
   BackupRules SOUND = new BackupRules() {};
 
+  /** As sound, and smaller; a restored node builds its search indexes. */
+  BackupRules WITHOUT_SEARCH_FILES =
+      new BackupRules() {
+        @Override
+        public boolean takesSearchFiles() {
+          return false;
+        }
+      };
+
+  /** Whether the files of search indexes are fetched. */
+  default boolean takesSearchFiles() {
+    return true;
+  }
+
   /** Whether a new attempt also has a new end, since its files may be newer than the old one. */
   default boolean takesEndAgain() {
     return true;

@@ -11,6 +11,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.engine.searchindex.SearchFileName;
 import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.OpTimeField;
@@ -74,6 +75,9 @@ public final class BackupRun {
 
     /** A file of the directory is damaged, and is fetched again. */
     default void mending(String problem) {}
+
+    /** The backup goes on without the files of a search index. */
+    default void searchIndexLeftOut(String problem) {}
 
     /** An attempt has failed, and another follows. */
     default void retrying(String reason) {}
@@ -203,6 +207,11 @@ public final class BackupRun {
 
   private void opened(Doc reply) throws IOException {
     opened = BackupRequests.Opened.read(reply);
+    if (!ports.rules().takesSearchFiles()) {
+      opened =
+          new BackupRequests.Opened(
+              opened.id(), opened.description().withoutSearchFiles(any -> true));
+    }
     BackupManifest wanted = opened.description();
     if (address.preference() == SourceAddress.Preference.PRIMARY
         && !choice.avoidsAny()
@@ -242,6 +251,19 @@ public final class BackupRun {
   }
 
   private final class Fetching implements FileFetch.Listener {
+    private final Set<String> damagedIndexes = new HashSet<>();
+
+    @Override
+    public void searchFileDamaged(DamagedFileException file) {
+      SearchFileName.parse(file.file()).ifPresent(of -> damagedIndexes.add(of.index()));
+      calls.tell(source, BackupRequests.verify(file.file()), VERIFY_MILLIS, () -> {});
+      listener.searchIndexLeftOut(source + ": " + file.getMessage());
+    }
+
+    private boolean isOfDamagedIndex(StoredFile file) {
+      return damagedIndexes.stream().anyMatch(index -> SearchFileName.isOf(file.name(), index));
+    }
+
     @Override
     public void moved(long more, int transferred) {
       failingSince = null;
@@ -275,7 +297,11 @@ public final class BackupRun {
     @Override
     public void fetched(List<StoredFile> files) throws IOException {
       BackupDirectory directory = ports.directory();
-      BackupManifest backup = opened.description().completed(name, taker, files, partial);
+      BackupManifest backup =
+          opened
+              .description()
+              .completed(name, taker, files, partial)
+              .withoutSearchFiles(this::isOfDamagedIndex);
       directory.complete(backup);
       published = true;
       Totals totals = prune();

@@ -186,6 +186,11 @@ final class BaseBackupScheduler {
     }
 
     @Override
+    public void searchIndexLeftOut(String problem) {
+      listener.searchIndexLeftOut(problem);
+    }
+
+    @Override
     public void retrying(String reason) {
       listener.retrying(reason);
     }

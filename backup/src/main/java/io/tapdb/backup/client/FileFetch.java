@@ -62,7 +62,10 @@ final class FileFetch implements Closeable {
     /** A file has arrived damaged; nothing more is fetched. */
     void damaged(DamagedFileException file);
 
-    /** All files are there and sound. */
+    /** A file of a search index has arrived damaged; the others are still fetched. */
+    void searchFileDamaged(DamagedFileException file);
+
+    /** All files are there, and sound unless they were reported. */
     void fetched(List<StoredFile> files) throws IOException;
   }
 
@@ -146,7 +149,7 @@ final class FileFetch implements Closeable {
     Map<String, StoredFile> unchanged = new HashMap<>();
     if (previous != null && previous.source().store() == wanted.source().store()) {
       previous.files().stream()
-          .filter(file -> file.isTable() && isPresent(file))
+          .filter(file -> file.isImmutable() && isPresent(file))
           .forEach(file -> unchanged.put(file.prefix(), file));
     }
     for (StoredFile file : wanted.files()) {
@@ -173,7 +176,7 @@ final class FileFetch implements Closeable {
   private void found(StoredFile file) throws IOException {
     if (!rules.verifiesFiles() || sound.contains(file)) {
       share(file);
-    } else if (file.isTable()) {
+    } else if (file.isImmutable()) {
       checks.add(disk.verify(file, false), failure -> sharedWasVerified(file, failure));
     } else {
       try {
@@ -208,6 +211,8 @@ final class FileFetch implements Closeable {
   private void fetchedWasVerified(StoredFile file, IOException failure) {
     if (failure == null) {
       sound.add(file);
+    } else if (failure instanceof DamagedFileException ofIndex && file.isDispensable()) {
+      listener.searchFileDamaged(ofIndex);
     } else if (failure instanceof DamagedFileException arrived) {
       damaged = arrived;
     } else {

@@ -12,7 +12,10 @@ import io.tapdb.engine.Engine;
 import io.tapdb.engine.EnginePorts;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.Listings;
+import io.tapdb.engine.searchindex.SearchFileName;
+import io.tapdb.engine.searchindex.SearchImport;
 import io.tapdb.engine.searchindex.SearchIndexes;
+import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStore;
@@ -72,6 +75,9 @@ public final class Restoration {
     /** The data are as of the backup's own moment; the followed oplog comes next. */
     default void reachedBackup(Listings data) {}
 
+    /** The restore goes on without the files of a search index, which the node then builds. */
+    default void searchIndexLeftOut(String problem) {}
+
     /** All entries are applied; changes become part of the result. */
     default void replayed(RestoredData data) throws IOException {}
   }
@@ -100,7 +106,7 @@ public final class Restoration {
   /**
    * Restores; after a failure the target is useless.
    *
-   * @throws TapdbException if a file of the backup is damaged or missing
+   * @throws TapdbException if a file of the data is damaged or missing
    */
   public Result run() throws IOException {
     for (StoredFile file : plan.backup().filesOf(StoredFile.LOG)) {
@@ -123,6 +129,9 @@ public final class Restoration {
     }
     beginHistory();
     RestoredMemory.store(memory, target.oplogDisk());
+    // last, so that they take no room that the data need
+    SearchFileName.byIndex(plan.backup().filesOf(StoredFile.SEARCH), StoredFile::name)
+        .forEach(this::installSearchIndex);
     return new Result(plan.upTo(), content);
   }
 
@@ -154,6 +163,31 @@ public final class Restoration {
     }
   }
 
+  private void installSearchIndex(String index, List<StoredFile> files) {
+    List<Checkpoint.FileInfo> listed =
+        files.stream().map(file -> new Checkpoint.FileInfo(file.name(), file.bytes())).toList();
+    long end = bytes + files.stream().mapToLong(StoredFile::bytes).sum();
+    try (SearchImport copy = new SearchImport(target.stores().searchFiles(), index, listed)) {
+      if (!target.stores().searchFiles().hasRoomFor(end - bytes)) {
+        throw new IOException("the disk has no room for the files of " + index);
+      }
+      plan.directory().disk().expect(files);
+      for (StoredFile file : files) {
+        BackupDirectory.Pieces write =
+            (offset, piece, length) -> {
+              copy.append(file.name(), piece, length);
+              moved(length);
+            };
+        plan.directory().readAsFetched(file, buffer, write);
+      }
+      copy.install();
+    } catch (IOException | TapdbException unusable) {
+      // a listener that has ended the restore does so again
+      moved(end - bytes);
+      listener.searchIndexLeftOut(String.valueOf(unusable.getMessage()));
+    }
+  }
+
   private MemoryTables memory() throws IOException {
     MemoryTables tables = new MemoryTables(Long.MAX_VALUE);
     MemoryImage.begin(tables, plan.backup().baseAt());
@@ -167,7 +201,7 @@ public final class Restoration {
     return tables;
   }
 
-  private void moved(int more) {
+  private void moved(long more) {
     bytes += more;
     listener.moved(bytes);
   }

@@ -117,6 +117,12 @@ public record RestorePlan(
     }
   }
 
+  /** The same for data that nobody will search. */
+  public RestorePlan withoutSearchFiles() {
+    return new RestorePlan(
+        directory, backup.withoutSearchFiles(any -> true), upTo, millis, followedBytes);
+  }
+
   /** How many bytes restoring reads. */
   public long bytes() {
     return backup.bytes() + followedBytes;

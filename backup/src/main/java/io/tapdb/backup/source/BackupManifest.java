@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What one backup consists of. The source sends it without name and checksums.
@@ -40,6 +42,11 @@ public record BackupManifest(
 
   /** The field in that one with the name of the set, which is empty for a standalone node. */
   public static final String PARTIAL_SET = "set";
+
+  /** These files have a field of their own, which releases before 0.9.0 do not mind. */
+  private static final String SEARCH_FILES = "searchFiles";
+
+  static final String SOME_SEARCH_FILES = "the files of some search indexes";
 
   /** The source of a partial backup is the tool's own node, which cannot tell what it lacks. */
   private static final List<String> NOT_IN_A_PART =
@@ -110,6 +117,22 @@ public record BackupManifest(
         newName, taker, source, end, content, parts, List.copyOf(fetched), lacking, all);
   }
 
+  /** The same without those search files, which {@link #omitted} then mentions. */
+  public BackupManifest withoutSearchFiles(Predicate<StoredFile> unwanted) {
+    List<StoredFile> kept =
+        files.stream().filter(file -> !file.isDispensable() || !unwanted.test(file)).toList();
+    if (kept.size() == files.size()) {
+      return this;
+    }
+    List<String> lacking = new ArrayList<>(omitted);
+    lacking.remove(SOME_SEARCH_FILES);
+    lacking.add(
+        kept.stream().anyMatch(StoredFile::isDispensable)
+            ? SOME_SEARCH_FILES
+            : "the files of search indexes");
+    return new BackupManifest(name, takenBy, source, end, content, parts, kept, lacking, details);
+  }
+
   public BackupManifest withEnd(End other) {
     return new BackupManifest(
         name, takenBy, source, other, content, parts, files, omitted, details);
@@ -129,7 +152,11 @@ public record BackupManifest(
         (part, of) ->
             OpTimeField.put(all.open(part).put("format", of.format), "at", of.at).close());
     all.close().putTexts("omitted", omitted).openArray("files");
-    files.forEach(file -> all.add(file.fields()));
+    files.stream().filter(file -> !file.isDispensable()).forEach(file -> all.add(file.fields()));
+    if (!filesOf(StoredFile.SEARCH).isEmpty()) {
+      all.close().openArray(SEARCH_FILES);
+      filesOf(StoredFile.SEARCH).forEach(file -> all.add(file.fields()));
+    }
     return all.close().build();
   }
 
@@ -163,7 +190,10 @@ public record BackupManifest(
             Numbers.toLong(content.get("documents")),
             Numbers.toLong(content.get("bytes"))),
         parts,
-        list(fields.get("files"), file -> StoredFile.read(file.doc())),
+        Stream.of("files", SEARCH_FILES)
+            .filter(fields::has)
+            .flatMap(field -> list(fields.get(field), file -> StoredFile.read(file.doc())).stream())
+            .toList(),
         list(fields.get("omitted"), Value::string),
         details);
   }

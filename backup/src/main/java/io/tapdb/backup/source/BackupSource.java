@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
+import io.tapdb.engine.searchindex.SearchCheckpoint;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.EntriesFile;
 import io.tapdb.engine.store.MemoryImage;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -120,6 +122,7 @@ public final class BackupSource {
     volatile OpTime acknowledged;
 
     private final long begun = clock.nanos();
+    private final BooleanSupplier searchCommitted = data.engine().search().commitSoon();
     private final OpTime written;
     private final Consumer<DocWriter> reply;
     private final Consumer<TapdbException> refused;
@@ -144,7 +147,10 @@ public final class BackupSource {
     void look() {
       long waited = clock.nanos() - begun;
       boolean flushed =
-          sealed != null && !sealed.isAfter(data.engine().flushed()) && !written.isAfter(log.end());
+          sealed != null
+              && !sealed.isAfter(data.engine().flushed())
+              && !written.isAfter(log.end())
+              && searchCommitted.getAsBoolean();
       boolean primary = leads && log.isPrimary();
       if (refusal != null) {
         refused.accept(refusal);
@@ -200,7 +206,13 @@ public final class BackupSource {
         parts.put(StoredFile.BASE, base);
         parts.put(StoredFile.MEMORY, memoryAt(base.at(), before));
       }
+      SearchCheckpoint search = data.search().checkpoint(engine, id);
       OpTime end = log.end();
+      if (search.files().isEmpty() || search.at().isAfter(end)) {
+        search.close();
+      } else {
+        parts.put(StoredFile.SEARCH, search);
+      }
       BackupManifest.End moment = log.moment(end, log.writtenMillis(end));
       BackupManifest description =
           SourceContents.describe(data, member, source(primary), moment, parts);

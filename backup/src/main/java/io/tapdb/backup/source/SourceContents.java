@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Listings;
+import io.tapdb.engine.searchindex.SearchFileName;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.oplog.OpTime;
@@ -58,6 +59,13 @@ public final class SourceContents {
       for (Namespace each : data.engine().memory().incompleteIn(image)) {
         all.add("the documents of " + each + ", which the source has lost from its memory");
       }
+    }
+    int searchIndexes =
+        data.engine().databases().catalog().all().stream()
+            .mapToInt(each -> each.searchIndexes().size())
+            .sum();
+    if (SearchFileName.byIndex(files, StoredFile::name).size() < searchIndexes) {
+      all.add(BackupManifest.SOME_SEARCH_FILES);
     }
     return new BackupManifest(
         "", TakenBy.UNKNOWN, source, end, content, parts, files, all, details.build());

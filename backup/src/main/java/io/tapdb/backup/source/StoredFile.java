@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * A file of a backup. Its name in the directory is made of all its properties, so that backups
  * share the files that they have in common.
  *
- * @param part what it belongs to: {@link #BASE}, {@link #MEMORY}, {@link #LOCAL} or {@link #LOG}
+ * @param part what it belongs to: {@link #BASE}, {@link #MEMORY}, {@link #LOCAL}, {@link #SEARCH}
+ *     or {@link #LOG}
  * @param name its name at the source
  * @param checksum empty until the file has been fetched
  */
@@ -28,6 +29,9 @@ public record StoredFile(String part, String name, long bytes, String checksum)
   /** The collections in memory, as of the same entry as the stable store. */
   public static final String MEMORY = "memory";
 
+  /** The search indexes, as of no later entry than the end of the backup. */
+  public static final String SEARCH = "search";
+
   /** The entries after those in the stable store. */
   public static final String LOG = "log";
 
@@ -38,7 +42,7 @@ public record StoredFile(String part, String name, long bytes, String checksum)
   private static final Pattern CHECKSUM = Pattern.compile("(?:[0-9a-f]{16})?");
   private static final Pattern STORED_NAME =
       Pattern.compile(
-          "(?:" + String.join("|", BASE, LOCAL, MEMORY, LOG) + ")-.+-\\d+-[0-9a-f]{16}");
+          "(?:" + String.join("|", BASE, LOCAL, MEMORY, SEARCH, LOG) + ")-.+-\\d+-[0-9a-f]{16}");
 
   /** Refuses names that could lead out of the directory. */
   public StoredFile {
@@ -75,6 +79,16 @@ public record StoredFile(String part, String name, long bytes, String checksum)
   /** Whether a store never changes a file of that name once it is written. */
   public boolean isTable() {
     return part.equals(BASE) && name.endsWith(".sst");
+  }
+
+  /** Whether its name and length stand for its content, and the checksums in it cover all of it. */
+  public boolean isImmutable() {
+    return isTable() || part.equals(SEARCH);
+  }
+
+  /** Whether a backup can be restored without it. */
+  public boolean isDispensable() {
+    return part.equals(SEARCH);
   }
 
   /** Its name in the subdirectory, up to the checksum. */

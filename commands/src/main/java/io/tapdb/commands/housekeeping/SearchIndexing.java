@@ -78,7 +78,8 @@ public final class SearchIndexing {
     boolean[] more = {false};
     Preemption.Scope yielding = workers.yieldUnless(() -> stopped);
     try {
-      var unused = data.use(() -> more[0] = data.engine().search().work(clock.millis()));
+      var unused =
+          data.use(() -> more[0] = data.search().work(data.engine(), data.oplog(), clock.millis()));
     } catch (RuntimeException bug) {
       var unused = bugs.errorFor("the indexer of search indexes", bug);
     } finally {

@@ -36,6 +36,7 @@ public final class ReplSetCheckpointCommand extends Command {
           CheckpointRequests.VERIFY,
           CheckpointRequests.ENTRY,
           CheckpointRequests.KEEP,
+          CheckpointRequests.SEARCH,
           CheckpointRequests.CLOSE,
           CheckpointRequests.FILE,
           CheckpointRequests.OFFSET,
@@ -67,6 +68,8 @@ public final class ReplSetCheckpointCommand extends Command {
         invocation.replyOk();
       } else if (arguments.has(CheckpointRequests.ENTRY)) {
         invocation.reply(CheckpointRequests.content(checkpoints.entry(entry(invocation))));
+      } else if (arguments.has(CheckpointRequests.SEARCH)) {
+        invocation.reply(checkpoints.searchFiles(arguments.number(CheckpointRequests.SEARCH, 0)));
       } else if (arguments.has(CheckpointRequests.KEEP)) {
         checkpoints.keep(arguments.number(CheckpointRequests.KEEP, 0));
         invocation.replyOk();

@@ -88,6 +88,7 @@ final class GuestMember {
           new Hosting(
               true,
               isTemporary,
+              /* isSearched= */ true,
               heapBytes,
               code -> endSoon(start, null),
               cause -> endSoon(start, cause));

@@ -34,7 +34,7 @@ record ChangeRows(List<Long> records, int rows, long upTo) {
     return ByteBuffer.allocate(Long.BYTES).putLong(timestamp).array();
   }
 
-  private static long timestamp(byte[] bytes) {
+  static long timestamp(byte[] bytes) {
     return ByteBuffer.wrap(bytes).getLong();
   }
 

@@ -3,13 +3,14 @@ package io.tapdb.engine.searchindex;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Compares an index with the records of a snapshot. */
+/** Compares an index with its checksums, and with the records of a snapshot. */
 final class IndexCheck {
   private final SearchIndexHandle handle;
   private final Snapshot snapshot;
@@ -28,7 +29,7 @@ final class IndexCheck {
     if (!index.answers(operation)) {
       return Optional.empty();
     }
-    String flaw = index.verify(operation);
+    String flaw = verify(index, operation);
     if (flaw == null) {
       try (OpenSearch open = OpenSearch.of(index, snapshot, operation)) {
         flaw = open.read(new IndexCheck(index.handle(), snapshot, operation)::difference);
@@ -40,6 +41,38 @@ final class IndexCheck {
       }
     }
     return Optional.ofNullable(flaw);
+  }
+
+  /** Checks the files against their checksums, and gives them up at a flaw; null if none. */
+  static String verify(LocalIndex index, Operation operation) {
+    Searchable state = index.state();
+    if (state == null) {
+      return null;
+    }
+    try {
+      state.verify(operation);
+      verifyCommit(index, operation);
+      return null;
+    } catch (IOException flaw) {
+      index.damaged(String.valueOf(flaw.getMessage()), operation);
+      return String.valueOf(flaw.getMessage());
+    } finally {
+      state.release();
+    }
+  }
+
+  /** A commit also has files that only a start and a copy read. */
+  private static void verifyCommit(LocalIndex index, Operation operation) throws IOException {
+    try (CommitCheck check = new CommitCheck(index.pin(operation))) {
+      while (!check.isDone()) {
+        operation.checkForInterrupt();
+        var unused = check.step();
+      }
+    } catch (IndexFiles.Damaged | DamagedFileException flaw) {
+      throw flaw;
+    } catch (IOException notOfTheFiles) {
+      // such as too many open files
+    }
   }
 
   private String difference(Searchable state) throws IOException {

@@ -4,6 +4,7 @@ package io.tapdb.engine.searchindex;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
@@ -65,8 +66,8 @@ final class IndexFeed {
     }
     Doc note = files.open();
     Watermarks found = note.isEmpty() ? null : Watermarks.in(note);
-    if (found != null && found.newest() > handle.shared().store().published().timestamp()) {
-      throw new IndexFiles.Damaged("its files are newer than the data", null);
+    if (found != null) {
+      requireFitting(found, Watermarks.indexIn(note));
     }
     watermarks = found;
     committed = found;
@@ -77,6 +78,24 @@ final class IndexFeed {
     if (isBuilt()) {
       refresh();
     }
+  }
+
+  private void requireFitting(Watermarks found, SearchIndexEntry of) throws IndexFiles.Damaged {
+    long now = handle.shared().store().published().timestamp();
+    if (found.newest() > now) {
+      throw new IndexFiles.Damaged("its files are newer than the data", null);
+    }
+    if (!of.id().equals(handle.index().id())) {
+      throw new IndexFiles.Damaged("its files are of another index", null);
+    }
+    // a build would notice this only at its end
+    if (!found.isBuilt() && handle.changes(found.complete(), now, 1) == null) {
+      throw changesLost();
+    }
+  }
+
+  private static IndexFiles.Damaged changesLost() {
+    return new IndexFiles.Damaged("the changes since its last commit are no longer known", null);
   }
 
   boolean hasOpened() {
@@ -176,7 +195,7 @@ final class IndexFeed {
   private void follow(Snapshot snapshot, Operation operation) throws IOException {
     ChangeRows changes = handle.changes(watermarks.complete(), snapshot.timestamp(), ROUND_RECORDS);
     if (changes == null) {
-      throw new IndexFiles.Damaged("the changes since its last commit are no longer known", null);
+      throw changesLost();
     }
     for (long recordId : changes.records()) {
       put(recordId, handle.record(snapshot, recordId), operation);

@@ -29,6 +29,9 @@ public interface IndexFiles {
    */
   Doc open() throws IOException;
 
+  /** Whether it has opened files of an earlier release that still serve, but should be replaced. */
+  boolean isOutdated();
+
   /**
    * Replaces a record.
    *

@@ -2,13 +2,19 @@
 package io.tapdb.engine.searchindex;
 
 import io.tapdb.document.Operation;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -21,6 +27,10 @@ final class Indexer {
   private final Shared shared;
   private final LocalIndexes indexes;
   private final Queue<Trim> trims = new ConcurrentLinkedQueue<>();
+
+  /** Of the indexes that have failed at some time, by their tables. */
+  private final Map<Integer, RowBacklog> backlogs = new HashMap<>();
+
   private volatile long writerBytes;
   private volatile SearchSummary summary = SearchSummary.NONE;
   private long summedUpAt;
@@ -56,6 +66,7 @@ final class Indexer {
         || indexes.areNone()) {
       summedUpAt = nowMillis;
       summary = SearchSummary.of(shared.catalogs().newest().having(Trait.SEARCHED), indexes);
+      boundBacklogs(Math.min(oldestSnapshot, shared.stable()));
     }
     return more;
   }
@@ -83,6 +94,29 @@ final class Indexer {
         && indexes.versions(handle.collection(), handle.index()).size() == 1) {
       trims.add(new Trim(handle.index().table(), index.takeTrimmable()));
     }
+  }
+
+  /** An index that cannot be written commits nothing, so nothing else would trim its rows. */
+  private void boundBacklogs(long upTo) {
+    Set<Integer> tables = new HashSet<>();
+    for (CollectionEntry collection : shared.catalogs().newest().having(Trait.SEARCHED)) {
+      for (SearchIndexEntry index : collection.searchIndexes()) {
+        tables.add(index.table());
+        List<RowBacklog.Need> needs =
+            indexes.versions(collection, index).stream().map(LocalIndex::need).toList();
+        if (indexes.refusal(collection, index) != null
+            || needs.stream().anyMatch(RowBacklog.Need::failed)) {
+          long trimmable =
+              backlogs
+                  .computeIfAbsent(index.table(), any -> new RowBacklog())
+                  .step(new SearchIndexHandle(shared, collection, index), needs, upTo);
+          if (trimmable != 0) {
+            trims.add(new Trim(index.table(), trimmable));
+          }
+        }
+      }
+    }
+    backlogs.keySet().retainAll(tables);
   }
 
   /** Deletes rows that nobody needs any more; by the thread that maintains the store. */

@@ -11,6 +11,7 @@ import io.tapdb.engine.store.Snapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
  * One version of a search index on this member. It decides when its files are fed, refreshed,
@@ -56,6 +57,8 @@ final class LocalIndex {
   private volatile BuildHistory history;
   private volatile boolean suspected;
   private volatile boolean mergeWanted;
+  private volatile boolean commitWanted;
+  private volatile boolean heldBack;
   private volatile String failure;
 
   /** The timestamp up to which rows should be trimmed; 0 if that is not worth it yet. */
@@ -145,7 +148,7 @@ final class LocalIndex {
     if (suspected && isDue(verifiedAt, RETRY_MILLIS, now)) {
       suspected = false;
       verifiedAt = now;
-      var unused = verify(operation);
+      var unused = IndexCheck.verify(this, yielding(operation));
     }
     if (lock.hasQueuedThreads() || !lock.tryLock()) {
       return false;
@@ -219,7 +222,8 @@ final class LocalIndex {
     }
     if (((idle && !mending) || files.needsRest()) && files.isWriting() && !files.isMerging()) {
       rest();
-    } else if (files.isWriting() && isDue(committedAt, settings.commitMillis(), now)) {
+    } else if (commitWanted
+        || (files.isWriting() && isDue(committedAt, settings.commitMillis(), now))) {
       commit();
       committedAt = now;
     }
@@ -227,6 +231,7 @@ final class LocalIndex {
 
   private void commit() throws IOException {
     feed.commit();
+    commitWanted = false;
     if (trimmable == 0 && feed.takeRows(settings.trimRows()) > 0) {
       trimmable = feed.durable();
     }
@@ -264,7 +269,16 @@ final class LocalIndex {
 
   /** Whether it is known to {@link #answers answer}; this reads nothing. */
   boolean isQueryable() {
-    return overlay.hasState() || answersEarly;
+    return !heldBack && (overlay.hasState() || answersEarly);
+  }
+
+  /** Sets whether it leaves the queries to the outdated files that it is to replace. */
+  void holdBack(boolean holds) {
+    heldBack = holds;
+  }
+
+  boolean isHeldBack() {
+    return heldBack;
   }
 
   BuildHistory history() {
@@ -331,24 +345,24 @@ final class LocalIndex {
             + " %); $listSearchIndexes shows when it is queryable");
   }
 
-  /** Checks the files against their checksums, and gives them up at a flaw; null if none. */
-  String verify(Operation operation) {
-    Searchable state = overlay.any();
-    if (state == null) {
-      return null;
-    }
+  /** The newest state, to be released; or null. */
+  Searchable state() {
+    return overlay.any();
+  }
+
+  /**
+   * The last commit, or null. Under the lock no commit replaces it, so a missing file is a flaw.
+   */
+  PinnedCommit pin(Operation operation) throws IOException {
+    Locks.take(lock, operation);
     try {
-      state.verify(operation);
-      return null;
-    } catch (IOException flaw) {
-      damaged(String.valueOf(flaw.getMessage()), operation);
-      return String.valueOf(flaw.getMessage());
+      return closed ? null : handle.shared().files().pin(handle.name());
     } finally {
-      state.release();
+      Locks.release(lock);
     }
   }
 
-  /** Has the files checked soon, because a query has failed. */
+  /** Has the files checked soon, because a query, a copy or a scrub has failed. */
   void suspect() {
     suspected = true;
   }
@@ -356,6 +370,12 @@ final class LocalIndex {
   /** Has the segments merged as far as possible, until {@link #isMerging} is false. */
   void compact() {
     mergeWanted = feed.isBuilt();
+  }
+
+  /** Has the files committed at the next turn; tells whether waiting for that is over. */
+  BooleanSupplier commitSoon() {
+    commitWanted = files.isWriting();
+    return () -> !commitWanted || !files.isWriting();
   }
 
   boolean isMerging() {
@@ -379,6 +399,11 @@ final class LocalIndex {
     return upTo;
   }
 
+  /** The rows of changes that it needs. */
+  RowBacklog.Need need() {
+    return new RowBacklog.Need(failure != null, feed.durable(), isQueryable());
+  }
+
   SearchIndexHandle handle() {
     return handle;
   }
@@ -396,7 +421,7 @@ final class LocalIndex {
     try {
       return new VersionStatus(
           handle.index(),
-          state != null || answersEarly,
+          isQueryable(),
           failure,
           feed.progress(),
           feed.lagSeconds(),

@@ -24,7 +24,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The versions of search indexes that this member has open. They follow the catalog: a version is
- * opened when it is first needed, and its files go once nothing can bring it back. Thread-safe.
+ * opened when it is first needed, and its files go once nothing can bring it back. Outdated files
+ * are replaced like an earlier version. Thread-safe.
  */
 final class LocalIndexes {
   private final Shared shared;
@@ -46,11 +47,7 @@ final class LocalIndexes {
 
   LocalIndexes(Shared shared) {
     this.shared = shared;
-    try {
-      found.addAll(shared.files().names());
-    } catch (IOException unreadable) {
-      // each index meets and reports that by itself
-    }
+    found.addAll(shared.files().listed());
     hasLeftovers = !found.isEmpty();
   }
 
@@ -73,22 +70,33 @@ final class LocalIndexes {
       return List.of();
     }
     SearchIndexHandle handle = new SearchIndexHandle(shared, now, newest);
-    if (!open.containsKey(handle.name()) && !refused.containsKey(handle.name())) {
+    if (!isKnown(handle)) {
       add(handle);
     }
     return opened(SearchIndexHandle.prefix(now, newest));
   }
 
+  /** Whether that version is refused, or open in any generation. */
+  private boolean isKnown(SearchIndexHandle first) {
+    String name = first.name();
+    return open.containsKey(name)
+        || refused.containsKey(name)
+        || !open.subMap(name + '-', name + "-~").isEmpty();
+  }
+
   private List<LocalIndex> opened(String prefix) {
     List<LocalIndex> versions = new ArrayList<>(open.subMap(prefix, prefix + '~').values());
-    versions.sort(Comparator.comparingInt(each -> -each.handle().index().version()));
+    versions.sort(
+        Comparator.comparing(LocalIndex::handle, SearchIndexHandle.OLDEST_FIRST.reversed()));
     return versions;
   }
 
-  /** The next index in the order of their files; null after the last. */
-  LocalIndex after(String name) {
-    Map.Entry<String, LocalIndex> next = open.higherEntry(name);
-    return next == null ? null : next.getValue();
+  /** Has the files of that name checked soon, if they are in use. */
+  void suspect(String name) {
+    LocalIndex index = open.get(name);
+    if (index != null) {
+      index.suspect();
+    }
   }
 
   /** The states of the {@link #versions}, and of one that is refused. */
@@ -111,21 +119,31 @@ final class LocalIndexes {
   private synchronized void add(SearchIndexHandle handle) {
     String prefix = SearchIndexHandle.prefix(handle.collection(), handle.index());
     for (String name : List.copyOf(found.subSet(prefix, prefix + '~'))) {
-      if (!name.equals(handle.name())) {
-        addEarlier(handle.collection(), name);
+      SearchIndexHandle same = handle.withGeneration(SearchIndexHandle.generationIn(name));
+      if (name.equals(same.name())) {
+        addOne(same);
+      } else {
+        addEarlier(handle, name);
       }
     }
-    addOne(handle);
+    if (!isKnown(handle)) {
+      addOne(handle);
+    }
     // a query may add an index that has been dropped meanwhile
     followed = null;
   }
 
   /** Only its files know the definition of a version that a restart has found still in use. */
-  private void addEarlier(CollectionEntry collection, String name) {
+  private void addEarlier(SearchIndexHandle newest, String name) {
     try {
       Doc note = shared.files().note(name);
       if (!note.isEmpty() && Watermarks.in(note).isBuilt()) {
-        addOne(new SearchIndexHandle(shared, collection, Watermarks.indexIn(note)));
+        SearchIndexEntry index = Watermarks.indexIn(note);
+        if (index.version() < newest.index().version()) {
+          addOne(
+              new SearchIndexHandle(
+                  shared, newest.collection(), index, SearchIndexHandle.generationIn(name)));
+        }
       }
     } catch (IOException unreadable) {
       // it is deleted as a leftover
@@ -136,7 +154,9 @@ final class LocalIndexes {
     String name = handle.name();
     if (!open.containsKey(name) && !refused.containsKey(name)) {
       try {
-        open.put(name, new LocalIndex(handle, historyBefore(handle)));
+        LocalIndex index = new LocalIndex(handle, historyBefore(handle));
+        index.holdBack(predecessor(handle) != null);
+        open.put(name, index);
         found.remove(name);
       } catch (TapdbException unknown) {
         refused.put(name, unknown.getMessage());
@@ -201,11 +221,63 @@ final class LocalIndexes {
         .filter(name -> dropped.get(name) <= stable)
         .forEach(this::delete);
     for (LocalIndex index : open.values()) {
-      if (index.handle().index().version() > 0) {
+      if (index.isHeldBack()) {
+        // its predecessor goes a pass later, after the queries that have just chosen it
+        index.holdBack(!canTakeOver(index));
+      } else if (index.handle().index().version() > 0 || index.handle().generation() > 0) {
         retireBefore(index);
+      }
+      if (index.files().isOutdated()) {
+        replace(index);
       }
     }
     hasLeftovers = !dropped.isEmpty();
+  }
+
+  /**
+   * Begins the next generation, unless a newer one or a newer version is on its way. It is not
+   * urgent, so it waits for other replacements, and for room for itself and a merge.
+   */
+  private synchronized void replace(LocalIndex outdated) {
+    SearchIndexHandle handle = outdated.handle();
+    if (versions(handle.collection(), handle.index()).indexOf(outdated) == 0
+        && all().stream().noneMatch(LocalIndex::isHeldBack)
+        && shared.files().hasRoomFor(2 * outdated.status().diskBytes())) {
+      handle.report(SearchEvents.Kind.OUTDATED, "");
+      addOne(handle.withGeneration(handle.generation() + 1));
+      followed = null;
+    }
+  }
+
+  /** Deletes the files that have anything of after that timestamp; by the indexer. */
+  void discardAfter(long timestamp) {
+    for (String name : shared.files().listed()) {
+      try {
+        Doc note = shared.files().note(name);
+        if (!note.isEmpty() && Watermarks.in(note).newest() > timestamp) {
+          delete(name);
+        }
+      } catch (IOException unreadable) {
+        delete(name);
+      }
+    }
+    followed = null;
+  }
+
+  /** The generation before that one; null unless it is open. */
+  private LocalIndex predecessor(SearchIndexHandle handle) {
+    return handle.generation() == 0
+        ? null
+        : open.get(handle.withGeneration(handle.generation() - 1).name());
+  }
+
+  /** Nobody waits for a new generation, so it takes over when merges have made it as fast. */
+  private boolean canTakeOver(LocalIndex index) {
+    LocalIndex old = predecessor(index.handle());
+    return old == null
+        || !old.answers(Operation.UNSTOPPABLE)
+        || (index.hasCaughtUp()
+            && (!index.isMerging() || index.status().segments() < old.status().segments()));
   }
 
   private synchronized void noteDropped() {
@@ -231,7 +303,7 @@ final class LocalIndexes {
     }
     for (LocalIndex earlier :
         opened(SearchIndexHandle.prefix(handle.collection(), handle.index()))) {
-      if (earlier.handle().index().version() < handle.index().version()
+      if (SearchIndexHandle.OLDEST_FIRST.compare(earlier.handle(), handle) < 0
           && (index.hasCaughtUp() || !earlier.answers(Operation.UNSTOPPABLE))) {
         delete(earlier.handle().name());
       }

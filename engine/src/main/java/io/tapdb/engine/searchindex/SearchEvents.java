@@ -12,6 +12,8 @@ public interface SearchEvents {
     BUILT,
     /** The files were given up, and are built again. */
     REBUILDING,
+    /** The files are of an earlier release, and serve until new ones are built. */
+    OUTDATED,
     /** The files cannot be written at present. */
     FAILED,
     /** The first document since the start has a field left out of an index. */

@@ -6,7 +6,9 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import java.io.IOException;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The port to the files of all search indexes of a node. Thread-safe. */
 public interface SearchFiles {
@@ -30,6 +32,19 @@ public interface SearchFiles {
 
         @Override
         public void delete(String name) {}
+
+        @Override
+        public PinnedCommit pin(String name) {
+          return null;
+        }
+
+        @Override
+        public StagedFiles stage(String name) throws IOException {
+          throw new IOException("this node cannot search");
+        }
+
+        @Override
+        public void deleteStaged() {}
       };
 
   /**
@@ -47,9 +62,34 @@ public interface SearchFiles {
     return 0;
   }
 
+  /**
+   * The same in order; none if they cannot be listed, which each index meets and reports by itself.
+   */
+  default NavigableSet<String> listed() {
+    try {
+      return new TreeSet<>(names());
+    } catch (IOException unreadable) {
+      return new TreeSet<>();
+    }
+  }
+
   /** The note of an index's last commit; empty if it has none. */
   Doc note(String name) throws IOException;
 
   /** Deletes the files of an index that is closed, if it has any. */
   void delete(String name) throws IOException;
+
+  /** The last commit of an index, which may be open; null if it has none. */
+  PinnedCommit pin(String name) throws IOException;
+
+  /** Whether files of that size would leave the node the room that its data need. */
+  default boolean hasRoomFor(long bytes) {
+    return true;
+  }
+
+  /** Begins a copy of an index, in place of any unfinished one. */
+  StagedFiles stage(String name) throws IOException;
+
+  /** Deletes the copies that an earlier process has left unfinished. */
+  void deleteStaged() throws IOException;
 }

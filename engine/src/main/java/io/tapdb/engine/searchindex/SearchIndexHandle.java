@@ -9,16 +9,41 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Identifies one version of a search index, and gives access to the records and changes of its
  * collection.
  *
  * @param collection the catalog entry when the handle was made; it may have been renamed since
+ * @param generation how often outdated files of this version have been replaced
  */
-record SearchIndexHandle(Shared shared, CollectionEntry collection, SearchIndexEntry index) {
+record SearchIndexHandle(
+    Shared shared, CollectionEntry collection, SearchIndexEntry index, int generation) {
+  static final Comparator<SearchIndexHandle> OLDEST_FIRST =
+      Comparator.comparingInt((SearchIndexHandle each) -> each.index().version())
+          .thenComparingInt(SearchIndexHandle::generation);
+
+  private static final Pattern GENERATION = Pattern.compile(".*_\\d+-(\\d{1,9})");
+
+  SearchIndexHandle(Shared shared, CollectionEntry collection, SearchIndexEntry index) {
+    this(shared, collection, index, 0);
+  }
+
+  /** The generation that a name of files stands for. */
+  static int generationIn(String name) {
+    Matcher found = GENERATION.matcher(name);
+    return found.matches() ? Integer.parseInt(found.group(1)) : 0;
+  }
+
+  SearchIndexHandle withGeneration(int other) {
+    return new SearchIndexHandle(shared, collection, index, other);
+  }
+
   /** The name prefix of all versions of an index. No other index ever has the same prefix. */
   static String prefix(CollectionEntry collection, SearchIndexEntry index) {
     return collection.uuid() + "_" + index.table() + "_";
@@ -26,7 +51,7 @@ record SearchIndexHandle(Shared shared, CollectionEntry collection, SearchIndexE
 
   /** The name under which this version's files are stored. */
   String name() {
-    return prefix(collection, index) + index.version();
+    return prefix(collection, index) + index.version() + (generation == 0 ? "" : "-" + generation);
   }
 
   /** The collection as it is now; null if it or the index has been dropped. */

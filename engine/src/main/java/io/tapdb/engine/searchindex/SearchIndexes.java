@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -119,7 +118,7 @@ public final class SearchIndexes implements AutoCloseable {
 
   /** Whether there is nothing for {@link #work} to do, now or later. */
   public boolean areNone() {
-    return indexes.areNone();
+    return !shared.settings().indexes() || indexes.areNone();
   }
 
   /**
@@ -172,6 +171,9 @@ public final class SearchIndexes implements AutoCloseable {
   public Map<String, String> validate(
       ReadView view, CollectionEntry collection, Operation operation) {
     Map<String, String> flaws = new TreeMap<>();
+    if (!shared.settings().indexes()) {
+      return flaws;
+    }
     for (SearchIndexEntry index : collection.searchIndexes()) {
       for (LocalIndex version : indexes.versions(collection, index)) {
         IndexCheck.flaw(version, view.snapshot(), operation)
@@ -181,29 +183,34 @@ public final class SearchIndexes implements AutoCloseable {
     return flaws;
   }
 
-  /** An index whose files were compared with their checksums, and their size. */
-  public record Scrubbed(String name, long bytes) {}
+  /** Has the files of that name checked soon, and built again at a flaw. */
+  public void suspect(String name) {
+    indexes.suspect(name);
+  }
 
   /**
-   * Checks the files of the next index after that name, and has it built again at a flaw.
+   * Has all indexes committed, so that a checkpoint leaves its recipient little to catch up on.
    *
-   * @return empty after the last index, and once the data are being closed
+   * @return tells whether that has ended
    */
-  public Optional<Scrubbed> scrubAfter(String name) {
-    LocalIndex next = indexes.after(name);
-    if (next == null) {
-      return Optional.empty();
-    }
-    long bytes = next.status().diskBytes();
-    try {
-      var unused = next.verify(this::checkRunning);
-    } catch (TapdbException ended) {
-      if (stopped) {
-        return Optional.empty();
-      }
-      throw ended;
-    }
-    return Optional.of(new Scrubbed(next.handle().name(), bytes));
+  public BooleanSupplier commitSoon() {
+    List<BooleanSupplier> all = indexes.all().stream().map(LocalIndex::commitSoon).toList();
+    return () -> all.stream().allMatch(BooleanSupplier::getAsBoolean);
+  }
+
+  /**
+   * The last commits of all indexes, to be closed. It waits for no index, and outlasts this engine.
+   */
+  public SearchCheckpoint checkpoint(long id) {
+    return new SearchCheckpoint(id, shared, indexes::suspect);
+  }
+
+  /**
+   * Has the indexes built again that have anything of after that timestamp; by the thread of {@link
+   * #work}.
+   */
+  public void discardAfter(long timestamp) {
+    indexes.discardAfter(timestamp);
   }
 
   /**

@@ -8,7 +8,8 @@ package io.tapdb.engine.searchindex;
  *     to index them; a collection of this size needs no build
  * @param overlayBytes the same in bytes
  * @param heapBytes the budget of all writers' buffers, and again of all shared overlays
- * @param writers how many indexes keep their writers open
+ * @param writers how many indexes keep their writers open; 0 if nothing is indexed in the
+ *     background
  * @param refreshMillis how often changes go into the files
  * @param commitMillis how often the files are made durable
  * @param trimRows how many rows of changes are worth their deletion
@@ -34,6 +35,16 @@ public record SearchSettings(
         60_000,
         10_000,
         IndexingRules.SOUND);
+  }
+
+  /** The same for a node that nobody searches: it builds and validates no index. */
+  public SearchSettings withoutIndexing() {
+    return new SearchSettings(
+        overlayRecords, overlayBytes, heapBytes, 0, refreshMillis, commitMillis, trimRows, rules);
+  }
+
+  boolean indexes() {
+    return writers > 0;
   }
 
   /** How many changed records a query holds at most, while the files cannot take them. */

@@ -13,6 +13,7 @@ record Shared(
     SearchEvents events,
     SearchCounts counts,
     LargeRecords large) {
+
   /** The newest timestamp that can be read, and never be rolled back. */
   long stable() {
     long published = store.published().timestamp();

@@ -12,8 +12,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Compares the files of a store that can be read from front to back with the checksums in them:
- * RocksDB's manifest and write-ahead log, and files of entries. Table files need RocksDB itself.
- * Its file of options has no checksum, and is never read.
+ * RocksDB's manifest and write-ahead log, files of entries, and those of search indexes. Table
+ * files need RocksDB itself. Its file of options has no checksum, and is never read.
  */
 public final class FileChecksums {
   private static final int BLOCK_BYTES = 32 << 10;
@@ -40,6 +40,8 @@ public final class FileChecksums {
   public static void verify(String name, InputStream in, long length) throws IOException {
     if (name.equals(EntriesFile.NAME) || MemoryImage.isName(name)) {
       verifyEntries(name, in, length);
+    } else if (name.endsWith(FooterCheck.SUFFIX)) {
+      verifyFooter(name, in, length);
     } else if (name.startsWith("MANIFEST-") && length == 0) {
       throw cut(name);
     } else if (name.startsWith("MANIFEST-") || name.endsWith(".log")) {
@@ -77,6 +79,14 @@ public final class FileChecksums {
     }
     if (read(name, in, block, Long.BYTES).getLong() != crc.getValue()) {
       throw new DamagedFileException(name, "its checksum is wrong");
+    }
+  }
+
+  private static void verifyFooter(String name, InputStream in, long length) throws IOException {
+    FooterCheck check = new FooterCheck(name, length);
+    byte[] block = new byte[BLOCK_BYTES];
+    while (check.remaining() > 0) {
+      check.add(block, read(name, in, block, check.remaining()).limit());
     }
   }
 

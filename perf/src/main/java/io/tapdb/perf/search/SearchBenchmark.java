@@ -30,14 +30,15 @@ public final class SearchBenchmark implements Callable<Integer> {
     TEXT,
     TEXT_WRITES,
     RELEVANCE,
+    NEW_MEMBERS,
     MILLION
   }
 
   @Option(
       names = "--parts",
       split = ",",
-      description = "${COMPLETION-CANDIDATES} (default: all but million)")
-  private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.MILLION));
+      description = "${COMPLETION-CANDIDATES} (default: all but new_members and million)")
+  private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.NEW_MEMBERS, Part.MILLION));
 
   @Option(names = "--vectors", description = "file of vectors to index, in the format fvecs")
   private Path vectorFile;
@@ -63,6 +64,9 @@ public final class SearchBenchmark implements Callable<Integer> {
 
   @Option(names = "--million", description = "vectors of that part (default: 1000000)")
   private int million = 1_000_000;
+
+  @Option(names = "--copied", description = "vectors of the part new_members (default: 200000)")
+  private int copied = 200_000;
 
   @Option(
       names = "--graph-minutes",
@@ -107,6 +111,9 @@ public final class SearchBenchmark implements Callable<Integer> {
         report.targets().inconclusive("nDCG", "a comparison", "without --cranfield");
       } else if (parts.contains(Part.RELEVANCE)) {
         new Relevance(Cranfield.in(cranfield), node, figures).run();
+      }
+      if (parts.contains(Part.NEW_MEMBERS)) {
+        new NewMembers(vectors(figures), figures, ours.path()).run(copied);
       }
       if (parts.contains(Part.MILLION)) {
         new ManyVectors(vectors(figures), node, figures).run(million, graphMinutes);

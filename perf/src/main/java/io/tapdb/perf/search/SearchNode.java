@@ -40,6 +40,10 @@ final class SearchNode implements AutoCloseable {
     set = ServerSet.start(Product.TAPDB, directory, 1, MEMORY_MEGABYTES);
   }
 
+  ServerSet set() {
+    return set;
+  }
+
   MongoCollection<BsonDocument> collection(String name) {
     return set.client().getDatabase("search").getCollection(name, BsonDocument.class);
   }
@@ -104,6 +108,10 @@ final class SearchNode implements AutoCloseable {
 
   /** The nearest vectors at the path v. */
   List<Integer> nearest(String name, float[] vector, int candidates, BsonDocument filter) {
+    return ids(name, List.of(vectorSearch(vector, candidates, filter), ID_AND_SCORE));
+  }
+
+  static BsonDocument vectorSearch(float[] vector, int candidates, BsonDocument filter) {
     BsonDocument search =
         new BsonDocument("index", new BsonString("default"))
             .append("path", new BsonString("v"))
@@ -111,7 +119,7 @@ final class SearchNode implements AutoCloseable {
             .append("numCandidates", new BsonInt32(candidates))
             .append("limit", new BsonInt32(Search.TOP))
             .append("filter", filter);
-    return ids(name, List.of(new BsonDocument("$vectorSearch", search), ID_AND_SCORE));
+    return new BsonDocument("$vectorSearch", search);
   }
 
   /** The best matches for any of some words at the path text. */

@@ -8,7 +8,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.searchindex.SearchCounts;
-import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
@@ -51,7 +50,7 @@ public final class NodeData {
   private final EngineSettings engineSettings;
   private final RequiredLevels levels;
   private final MemoryTables memory;
-  private final SearchIndexes.Setup search;
+  private final NodeSearch search;
   private final DamageRecord damage;
   private final DamageState damageState = new DamageState();
   private final PendingReopen pendingReopen;
@@ -92,12 +91,7 @@ public final class NodeData {
     this.lineage = new Lineage(ports);
     long heap = settings.heapBytes();
     this.engineSettings = settings.engine(accounts, rules);
-    this.search =
-        new SearchIndexes.Setup(
-            ports.stores().searchFiles(),
-            ports.stores().searchSettings(heap),
-            new SearchLog(ports.log()),
-            new SearchCounts());
+    this.search = new NodeSearch(ports, heap);
     this.memory = new MemoryTables(heap / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
   }
@@ -131,7 +125,8 @@ public final class NodeData {
         new DataOpening(
             ports,
             settings,
-            new DataOpening.Lasting(engineSettings, memory, levels, damage, damageState, search),
+            new DataOpening.Lasting(
+                engineSettings, memory, levels, damage, damageState, search.setup()),
             new DataOpening.Hooks(
                 journal,
                 formatGate,
@@ -145,6 +140,7 @@ public final class NodeData {
     Engine engine = opening.engine();
     Oplog oplog = opening.oplog();
     resumeCopy(oplog);
+    search.catchesUp(engine, settings.isMember() ? catchingUpTo : OpTime.NULL);
     waiters.restart(oplog.durable());
     NodeMaintenance maintenance =
         new NodeMaintenance(engine, oplog, journal, ports, settings.volatileStore(), this);
@@ -266,7 +262,11 @@ public final class NodeData {
 
   /** What the search indexes have done, also before the data were reopened. */
   public SearchCounts searchCounts() {
-    return search.counts();
+    return search.setup().counts();
+  }
+
+  public NodeSearch search() {
+    return search;
   }
 
   /** What damage has made of the data. */
@@ -443,9 +443,7 @@ public final class NodeData {
           if (what.store()) {
             // they may be what is wrong, and would pass for those of a copy with the same optime
             memory.forget();
-            for (String index : search.files().names()) {
-              search.files().delete(index);
-            }
+            search.deleteAll();
           }
           what.setAside(ports, damage);
         };
@@ -465,6 +463,7 @@ public final class NodeData {
    * @param commit whether pending entries of the oplog are written, unlike in a crash
    */
   public void release(boolean commit) throws IOException {
+    search.close();
     reopening.release(now, commit);
   }
 
@@ -474,6 +473,7 @@ public final class NodeData {
    * @param quiet whether no task uses the data any more
    */
   public void close(boolean quiet) throws IOException {
+    search.close();
     OpenData last = now;
     if (reopening.isWaitingForRoom()) {
       reopening.abandon(last, quiet);

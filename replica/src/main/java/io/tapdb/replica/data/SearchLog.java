@@ -11,6 +11,7 @@ record SearchLog(NodeLog log) implements SearchEvents {
   private static final int LOG_BUILT = 7316700;
   private static final int LOG_REBUILDING = 7316701;
   private static final int LOG_FAILED = 7316702;
+  private static final int LOG_OUTDATED = 7316730;
   private static final int LOG_SKIPPED = 7316703;
 
   @Override
@@ -24,6 +25,12 @@ record SearchLog(NodeLog log) implements SearchEvents {
               LOG_REBUILDING,
               "The files of a search index cannot be used; it is built again",
               facts.put("reason", detail));
+      case OUTDATED ->
+          log.info(
+              NodeLog.Component.INDEX,
+              LOG_OUTDATED,
+              "A search index of an earlier release serves until it is built anew",
+              facts);
       case FAILED ->
           log.error(
               NodeLog.Component.INDEX,

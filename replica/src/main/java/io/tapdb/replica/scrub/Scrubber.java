@@ -103,6 +103,9 @@ public final class Scrubber {
 
   private void release() {
     Stream.of(walk, suspects).filter(Objects::nonNull).forEach(FileWalk::rewind);
+    if (searchWalk != null) {
+      searchWalk.rewind();
+    }
   }
 
   private void step() {

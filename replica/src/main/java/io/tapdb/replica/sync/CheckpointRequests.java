@@ -22,6 +22,7 @@ public final class CheckpointRequests {
   public static final String DIGEST = "digest";
   public static final String VERIFY = "verify";
   public static final String ENTRY = "entry";
+  public static final String SEARCH = "searchFiles";
   public static final String KEEP = "keep";
   public static final String CLOSE = "close";
   public static final String FILE = "file";
@@ -56,8 +57,16 @@ public final class CheckpointRequests {
    * @param format the file format
    * @param at the last entry that the files include
    * @param entry that entry, as stored in the oplog
+   * @param offersSearchFiles whether the source has search indexes, and sends their files on
+   *     request
    */
-  record Opened(long id, String format, OpTime at, byte[] entry, List<ChunkQueue.File> files) {
+  record Opened(
+      long id,
+      String format,
+      OpTime at,
+      byte[] entry,
+      List<ChunkQueue.File> files,
+      boolean offersSearchFiles) {
     static Opened read(Doc reply) {
       List<ChunkQueue.File> files = new ArrayList<>();
       FieldCursor each = reply.get("files").doc().fields();
@@ -70,7 +79,8 @@ public final class CheckpointRequests {
           reply.get("format").string(),
           OpTimeField.read(reply.get("optime")),
           reply.get("entry").binaryData(),
-          files);
+          files,
+          reply.has(SEARCH));
     }
 
     long bytes() {
@@ -83,7 +93,7 @@ public final class CheckpointRequests {
       for (ChunkQueue.File each : files) {
         reply.addOpen().put("name", each.name()).put(BYTES, each.bytes()).close();
       }
-      return reply.close();
+      return reply.close().put(SEARCH, offersSearchFiles ? Value.TRUE : Value.MISSING);
     }
   }
 
@@ -195,6 +205,11 @@ public final class CheckpointRequests {
   /** Requests an entry of the oplog. Versions before 0.9.0 refuse the field. */
   static Doc entry(OpTime at) {
     return OpTimeField.put(new DocWriter().put(COMMAND, 1), ENTRY, at).build();
+  }
+
+  /** Requests the search files that go with a checkpoint; the reply is an {@link Opened} too. */
+  static Doc searchFiles(long id) {
+    return new DocWriter().put(COMMAND, 1).put(SEARCH, id).build();
   }
 
   static Doc keep(long id) {

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Takes a {@link CopyRun} through outages of its source, and finds out why it has failed or how far
- * the source's oplog reaches. Confined to the {@link SyncLoop}.
+ * Takes a {@link CopyRun} and then a {@link SearchCopy} through outages of its source, and finds
+ * out why it has failed or how far the source's oplog reaches. Confined to the {@link SyncLoop}.
  */
-final class CheckpointTransfer implements CopyRun.Listener {
+final class CheckpointTransfer implements CopyRun.Listener, SearchCopy.Listener {
   private static final int ANSWER_TRIES = 6;
   private static final long PAUSE_MILLIS = 1000;
   private static final long DISK_PAUSE_MILLIS = 5000;
@@ -52,6 +52,7 @@ final class CheckpointTransfer implements CopyRun.Listener {
   private final NodeClock clock;
   private final InitialSyncReports reports;
   private final CopyRun run;
+  private final SearchCopy search;
   private final StableStoreImport target;
   private final SourceOutage outage;
   private Ending ending;
@@ -67,6 +68,7 @@ final class CheckpointTransfer implements CopyRun.Listener {
     this.clock = context.ports().clock();
     this.reports = reports;
     this.run = run;
+    this.search = new SearchCopy(context, loop.calls(), run, this);
     this.target = target;
     long timeout = context.parameters().initialSyncTransientErrorRetryPeriodSeconds.get();
     this.outage = new SourceOutage(clock.nanos(), timeout * 1_000_000_000L);
@@ -74,6 +76,20 @@ final class CheckpointTransfer implements CopyRun.Listener {
 
   CopyRun run() {
     return run;
+  }
+
+  SearchCopy search() {
+    return search;
+  }
+
+  private void report() {
+    reports.copied(run.progress().plus(search.progress()), outage);
+  }
+
+  /** Requests nothing more. */
+  void stop() {
+    run.stop();
+    search.discard();
   }
 
   /** Whether another attempt with that source can go on where the last one has ended. */
@@ -89,7 +105,7 @@ final class CheckpointTransfer implements CopyRun.Listener {
 
   private void go() {
     if (!loop.isStopped() && !left) {
-      reports.copied(run.progress(), outage);
+      report();
       run.go(this);
     }
   }
@@ -100,7 +116,7 @@ final class CheckpointTransfer implements CopyRun.Listener {
   void leave() {
     if (!left) {
       left = true;
-      run.stop();
+      stop();
       loop.release(run.source(), run.opened().id());
     }
   }
@@ -119,11 +135,22 @@ final class CheckpointTransfer implements CopyRun.Listener {
   @Override
   public void moved() {
     outage.ended(clock.nanos());
-    reports.copied(run.progress(), outage);
+    report();
   }
 
   @Override
   public void copied() {
+    search.go();
+  }
+
+  @Override
+  public void interrupted(String reason) {
+    broken(CopyRun.Break.SILENCE, reason);
+  }
+
+  @Override
+  public void searchCopied() {
+    report();
     askForEnd(ANSWER_TRIES);
   }
 
@@ -151,11 +178,11 @@ final class CheckpointTransfer implements CopyRun.Listener {
 
   @Override
   public void broken(CopyRun.Break why, String reason) {
-    reports.copied(run.progress(), outage);
+    report();
     switch (why) {
       case GONE -> {
         left = true;
-        run.stop();
+        stop();
         ending.failed(Failure.GONE, reason);
       }
       case SILENCE -> {

@@ -6,6 +6,8 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.searchindex.SearchCheckpoint;
+import io.tapdb.engine.searchindex.SearchFileName;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -51,6 +53,10 @@ public final class Checkpoints {
 
   private static final class Held {
     final Checkpoint files;
+
+    /** Null until the recipient asks for them. */
+    SearchCheckpoint search;
+
     Oplog log;
     OplogHold hold;
     long usedNanos;
@@ -130,9 +136,7 @@ public final class Checkpoints {
     Oplog log = data.oplog();
     Checkpoint before = find(again);
     if (before != null && formats.contains(before.format()) && log.has(before.at())) {
-      return new CheckpointRequests.Opened(
-              again, before.format(), before.at(), entry(log, before.at()), list(before))
-          .fields();
+      return describe(before, entry(log, before.at()));
     }
     return open(formats, log);
   }
@@ -150,8 +154,8 @@ public final class Checkpoints {
         byte[] entry = data.damageState().isLost() ? new byte[0] : entry(log, files.at());
         register(files);
         report(LOG_OPENED, "Another member began an initial sync from this one", id, files.at());
-        return new CheckpointRequests.Opened(id, files.format(), files.at(), entry, list(files))
-            .fields();
+        var unused = data.engine().search().commitSoon();
+        return describe(files, entry);
       } catch (IOException | TapdbException failed) {
         files.close();
         throw failed;
@@ -204,10 +208,46 @@ public final class Checkpoints {
     return entry;
   }
 
-  private static List<ChunkQueue.File> list(Checkpoint files) {
+  private DocWriter describe(Checkpoint files, byte[] entry) {
     List<ChunkQueue.File> all = new ArrayList<>();
     files.files().forEach(each -> all.add(new ChunkQueue.File(each.name(), each.length())));
-    return all;
+    boolean searches = !data.engine().search().areNone();
+    return new CheckpointRequests.Opened(
+            files.id(), files.format(), files.at(), entry, all, searches)
+        .fields();
+  }
+
+  /** Adds the search indexes to a checkpoint, as they are now; returns the fields of the reply. */
+  public DocWriter searchFiles(long id) {
+    SearchCheckpoint made = data.search().checkpoint(data.engine(), id);
+    SearchCheckpoint held = null;
+    try {
+      held = attach(id, made);
+      return describe(held, new byte[0]);
+    } finally {
+      if (!made.equals(held)) {
+        made.close();
+      }
+    }
+  }
+
+  /** A repeated request gets the files of the first. */
+  private synchronized SearchCheckpoint attach(long id, SearchCheckpoint made) {
+    touch(id);
+    Held held = open.get(id);
+    held.search = held.search == null ? made : held.search;
+    return held.search;
+  }
+
+  /** The part of a checkpoint that has a file. Search files do not outlast a restart. */
+  private synchronized Checkpoint having(long id, String file) {
+    Checkpoint store = touch(id);
+    Checkpoint part = SearchFileName.parse(file).isPresent() ? open.get(id).search : store;
+    if (part == null) {
+      throw new TapdbException(
+          ErrorCode.CURSOR_NOT_FOUND, "checkpoint " + id + " has no search files");
+    }
+    return part;
   }
 
   /** An entry of the oplog, with which another member begins its own again. */
@@ -217,7 +257,7 @@ public final class Checkpoints {
 
   /** Reads a chunk of a file. */
   public byte[] read(long id, CheckpointRequests.Part part) throws IOException {
-    Checkpoint files = touch(id);
+    Checkpoint files = having(id, part.file());
     byte[] content = new byte[part.bytes()];
     int read = read(files, part.file(), part.offset(), content, content.length);
     return read == content.length ? content : Arrays.copyOf(content, read);
@@ -281,6 +321,9 @@ public final class Checkpoints {
 
   private void release(long id, Held held) {
     held.hold.close();
+    if (held.search != null) {
+      held.search.close();
+    }
     try {
       held.files.close();
     } catch (IOException refused) {

@@ -60,6 +60,7 @@ record CopyInstallation(SyncRepairContext context, InitialSyncMarker marker, Rep
       HostPort source,
       CheckpointRequests.Opened opened,
       StableStoreImport copy,
+      SearchCopy.Result search,
       OpTime end,
       Consumer<OpTime> done) {
     OpTime owed = owed(end);
@@ -78,6 +79,7 @@ record CopyInstallation(SyncRepairContext context, InitialSyncMarker marker, Rep
               }
               beginAt(log, opened.at(), opened.entry());
               copy.finish(opened.format(), opened.at());
+              context.data().search().install(search.indexes(), opened.at(), search.at());
               context.data().lineage().copied(source.toString(), healing == null);
             },
             () -> done.accept(Collections.max(List.of(end, owed))));

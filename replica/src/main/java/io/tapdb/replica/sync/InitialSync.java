@@ -394,6 +394,7 @@ public final class InitialSync implements Recopying {
         run.source(),
         run.opened(),
         target,
+        transfer.search().take(),
         until,
         readable -> loop.execute(() -> inPlace(run, readable, done)));
   }
@@ -483,7 +484,7 @@ public final class InitialSync implements Recopying {
     loop.execute(
         () -> {
           if (transfer != null) {
-            transfer.run().stop();
+            transfer.stop();
           }
         });
   }

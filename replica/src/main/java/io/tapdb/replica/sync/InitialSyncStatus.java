@@ -66,6 +66,19 @@ public record InitialSyncStatus(
       return new Progress(files.size(), 0, bytes, kept, kept, 0, 0, List.of());
     }
 
+    /** The progress of both together, of which this one has no file in flight. */
+    Progress plus(Progress more) {
+      return new Progress(
+          files + more.files,
+          filesDone + more.filesDone,
+          bytes + more.bytes,
+          bytesDone + more.bytesDone,
+          bytesKept + more.bytesKept,
+          bytesReceived + more.bytesReceived,
+          retries + more.retries,
+          more.inFlight);
+    }
+
     Progress received(long all) {
       return new Progress(files, filesDone, bytes, bytesDone, bytesKept, all, retries, inFlight);
     }

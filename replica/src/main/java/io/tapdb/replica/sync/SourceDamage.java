@@ -3,6 +3,7 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.searchindex.SearchFileName;
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.engine.store.DamagedFileException;
 import io.tapdb.engine.store.StableStore;
@@ -14,6 +15,7 @@ import io.tapdb.replica.data.DamageRecord;
 import io.tapdb.replica.data.NodeData;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How the source of a copy learns that it is damaged, and says so. It believes only what it has
@@ -27,11 +29,17 @@ public record SourceDamage(NodeData data) {
   }
 
   /**
-   * Verifies a file of the stable store.
+   * Verifies a file of the stable store. One of a search index is left to the indexer, since its
+   * damage is none of the node.
    *
    * @throws TapdbException if it is damaged, or cannot be read at the moment
    */
   public void verify(String file) throws IOException {
+    Optional<SearchFileName> ofSearch = SearchFileName.parse(file);
+    if (ofSearch.isPresent()) {
+      data.engine().search().suspect(ofSearch.get().index());
+      return;
+    }
     try {
       data.engine().stableStore().verifyFile(file);
     } catch (DamagedFileException damaged) {

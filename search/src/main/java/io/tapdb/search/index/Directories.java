@@ -17,6 +17,14 @@ public interface Directories {
 
   void delete(String name) throws IOException;
 
+  /** Gives a directory a name that is free, atomically and durably. */
+  void rename(String from, String to) throws IOException;
+
+  /** The free space of their disk. */
+  default long usableBytes() {
+    return Long.MAX_VALUE;
+  }
+
   /** A scheduler for one writer. */
   MergeScheduler scheduler();
 }

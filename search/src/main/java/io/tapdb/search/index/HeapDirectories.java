@@ -2,6 +2,7 @@
 package io.tapdb.search.index;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -90,8 +91,34 @@ public final class HeapDirectories implements Directories {
   }
 
   @Override
+  public synchronized void rename(String from, String to) throws IOException {
+    if (!has(from)) {
+      throw new NoSuchFileException(from);
+    }
+    directories.put(to, directories.remove(from));
+  }
+
+  @Override
   public MergeScheduler scheduler() {
     return new SerialMergeScheduler();
+  }
+
+  /** Flips a bit in the largest file of an index; readers that have it open do not notice. */
+  public void rot(String name) throws IOException {
+    Directory files = open(name);
+    String largest = files.listAll()[0];
+    for (String file : files.listAll()) {
+      largest = files.fileLength(file) > files.fileLength(largest) ? file : largest;
+    }
+    byte[] bytes = new byte[(int) files.fileLength(largest)];
+    try (IndexInput in = files.openInput(largest, IOContext.READONCE)) {
+      in.readBytes(bytes, 0, bytes.length);
+    }
+    bytes[bytes.length / 2] = (byte) (bytes[bytes.length / 2] ^ 1);
+    files.deleteFile(largest);
+    try (IndexOutput out = files.createOutput(largest, IOContext.DEFAULT)) {
+      out.writeBytes(bytes, bytes.length);
+    }
   }
 
   /** Sets whether new files are refused, as by a full disk. */

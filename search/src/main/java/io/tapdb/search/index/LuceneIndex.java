@@ -50,6 +50,8 @@ public final class LuceneIndex implements IndexFiles {
   private DirectoryReader reader;
   private LuceneState state;
   private Doc committed = Doc.EMPTY;
+  private IndexVersion version;
+  private volatile boolean outdated;
   private volatile IndexWriter writer;
   private volatile long bufferBytes;
 
@@ -88,11 +90,14 @@ public final class LuceneIndex implements IndexFiles {
     return Failures.guard(
         () -> {
           Doc note = directories.has(name) ? CommitNotes.read(directory()) : Doc.EMPTY;
+          version = IndexVersion.of(blocks.schema());
           if (!note.isEmpty()) {
             show(DirectoryReader.open(directory));
+            version = CommitNotes.versionIn(reader.getIndexCommit().getUserData());
           } else {
             recount(new MultiReader());
           }
+          outdated = version.isOutdated(blocks);
           committed = note;
           if (state.segments() > 1) {
             // the restart may have ended a merge
@@ -105,6 +110,11 @@ public final class LuceneIndex implements IndexFiles {
   private void recount(IndexReader files) throws IOException {
     deadPaths += blocks.schema().recount(files);
     mendable = null;
+  }
+
+  @Override
+  public boolean isOutdated() {
+    return outdated;
   }
 
   private Directory directory() throws IOException {
@@ -204,10 +214,10 @@ public final class LuceneIndex implements IndexFiles {
 
   @Override
   public boolean hasMerged() throws IOException {
-    return writer != null && reader != null && Failures.guard(this::isOutdated);
+    return writer != null && reader != null && Failures.guard(this::isReaderBehind);
   }
 
-  private boolean isOutdated() throws IOException {
+  private boolean isReaderBehind() throws IOException {
     if (!writer.isOpen()) {
       throw new IOException(writer.getTragicException());
     }
@@ -220,7 +230,7 @@ public final class LuceneIndex implements IndexFiles {
         Failures.guard(
             () -> {
               if (!note.sameBytes(committed) || writer().hasUncommittedChanges()) {
-                writer().setLiveCommitData(CommitNotes.of(note).entrySet());
+                writer().setLiveCommitData(CommitNotes.of(note, version).entrySet());
                 writer.commit();
                 committed = note;
               }

@@ -6,6 +6,7 @@ import io.tapdb.search.index.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -52,6 +53,19 @@ public final class DiskDirectories implements Directories {
   @Override
   public void delete(String name) throws IOException {
     FileTrees.delete(root.resolve(name));
+  }
+
+  @Override
+  public void rename(String from, String to) throws IOException {
+    Files.move(root.resolve(from), root.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+    FileTrees.force(root);
+  }
+
+  @Override
+  public long usableBytes() {
+    return (Files.exists(root) ? root : root.toAbsolutePath().resolveSibling(""))
+        .toFile()
+        .getUsableSpace();
   }
 
   @Override

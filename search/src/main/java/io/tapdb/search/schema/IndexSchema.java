@@ -53,6 +53,14 @@ public interface IndexSchema extends AutoCloseable {
     return Set.of();
   }
 
+  /**
+   * Is raised whenever the schema or one of its analyzers makes other fields or terms of the same
+   * record. Files of an earlier revision are searched and written until their replacement is built.
+   */
+  default int revision() {
+    return 1;
+  }
+
   /** The analyzer for writing. */
   Analyzer analyzer();
 

@@ -3,6 +3,7 @@ package io.tapdb.server.process;
 
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.engine.searchindex.SearchFiles;
+import io.tapdb.engine.searchindex.SearchSettings;
 import io.tapdb.engine.store.SpillStore;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
@@ -146,6 +147,12 @@ public final class DirectoryStores implements StoreFiles {
   @Override
   public SearchFiles searchFiles() {
     return new LuceneFiles(new DiskDirectories(directory.part("search")), hosting.heapBytes());
+  }
+
+  @Override
+  public SearchSettings searchSettings(long heapBytes) {
+    SearchSettings usual = SearchSettings.ofHeap(heapBytes);
+    return hosting.isSearched() ? usual : usual.withoutIndexing();
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.function.IntConsumer;
  * @param isGuest whether the JVM is another program's. A guest sets no system property, ignores the
  *     environment, and takes disk space only as it needs it
  * @param isTemporary whether its data are deleted with that program, so that its log needs no sync
+ * @param isSearched whether clients may search it; otherwise it builds no search index
  * @param heapBytes the base size of the heap, from which its limits and caches follow
  * @param exit ends the node after the command {@code shutdown}, with an exit code; does not block
  * @param halt ends the node at once after a fault; called on any of its threads
@@ -19,6 +20,7 @@ import java.util.function.IntConsumer;
 public record Hosting(
     boolean isGuest,
     boolean isTemporary,
+    boolean isSearched,
     long heapBytes,
     IntConsumer exit,
     Consumer<Throwable> halt) {
@@ -29,9 +31,14 @@ public record Hosting(
       new Hosting(
           false,
           false,
+          true,
           MemoryPlan.baseHeapBytes(),
           code -> Thread.ofPlatform().name("exit").start(() -> System.exit(code)),
           cause -> Runtime.getRuntime().halt(FAULT_EXIT));
+
+  /** The node is part of a tool. */
+  static final Hosting IN_TOOL =
+      new Hosting(false, false, false, OWN_JVM.heapBytes, OWN_JVM.exit, OWN_JVM.halt);
 
   /** How far the heap can grow beyond its base size; see {@link LoanPolicy}. */
   long borrowableBytes() {

@@ -240,7 +240,7 @@ public final class NodeProcess implements AutoCloseable {
         log,
         security,
         LinkNetwork.Ways.NONE,
-        Hosting.OWN_JVM);
+        Hosting.IN_TOOL);
   }
 
   /**

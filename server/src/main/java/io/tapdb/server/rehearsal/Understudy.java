@@ -63,7 +63,7 @@ final class Understudy implements Closeable {
             Map.of(),
             SecurityOptions.NONE);
     // after a fault its requests fail or time out, which ends the rehearsal
-    Hosting guest = new Hosting(true, true, HEAP_BYTES, code -> {}, fault -> {});
+    Hosting guest = new Hosting(true, true, true, HEAP_BYTES, code -> {}, fault -> {});
     process = NodeProcess.unreachable(options, log, guest);
     try (ScriptClient client = connect()) {
       String host = options.bindAddress() + ":" + PORT;

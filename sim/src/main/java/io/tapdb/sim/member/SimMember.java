@@ -21,6 +21,7 @@ import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.port.ReplySink;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.port.UserRequests;
+import io.tapdb.search.index.HeapDirectories;
 import io.tapdb.sim.net.Endpoint;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
@@ -384,6 +385,10 @@ public final class SimMember implements Endpoint {
 
   public boolean hasRoomForCopy() {
     return disks.hasRoomForCopy;
+  }
+
+  public HeapDirectories searchDisk() {
+    return disks.search;
   }
 
   /** Deletes the files of its search indexes, while no node runs. */

@@ -76,7 +76,7 @@ class SearchInSetTest {
 
   @Test
   @Tag("full")
-  void aNewPrimaryAnswersAtOnceARollbackKeepsTheFilesAndAnInitialSyncBuildsThem() {
+  void aNewPrimaryAnswersAtOnceARollbackKeepsTheFilesAndAnInitialSyncBringsThem() {
     try (TestSet set = indexed(3)) {
       TestMember former = set.primary();
       set.advance(20_000);

@@ -110,7 +110,7 @@ class SearchRebuildTest {
       set.primary();
       switch (cause) {
         case "restart" -> rebuildSlowly(favourite);
-        case "resync" -> favourite.ok("admin", "{resync: 1}");
+        case "resync" -> favourite.begin("admin", "{resync: 1}");
         default -> {
           favourite.wipe();
           favourite.restart();

@@ -16,6 +16,7 @@ import io.tapdb.oplog.OplogCursor;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.UserRequests;
+import io.tapdb.search.index.HeapDirectories;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.ReadErrors;
 import io.tapdb.sim.member.RottingStore;
@@ -188,6 +189,10 @@ public final class TestMember {
   void loseSearchFiles() {
     kill();
     host.loseSearchFiles();
+  }
+
+  HeapDirectories searchDisk() {
+    return host.searchDisk();
   }
 
   /** Keeps the indexer of this and later processes from its work, or lets it go on. */

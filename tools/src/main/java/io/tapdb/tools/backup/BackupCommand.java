@@ -75,6 +75,11 @@ public final class BackupCommand implements Callable<Integer> {
   @Option(names = "--full-speed", description = "does not pause for a source that takes writes")
   private boolean fullSpeed;
 
+  @Option(
+      names = "--no-search-files",
+      description = "leaves the files of search indexes out; a restored node builds them")
+  private boolean noSearchFiles;
+
   @Mixin private Remote remote;
 
   @Option(
@@ -98,7 +103,10 @@ public final class BackupCommand implements Callable<Integer> {
       return 0;
     }
     TakeBackup taking =
-        new TakeBackup(place, terminal).keeping(keep == null ? 0 : keep).atFullSpeed(fullSpeed);
+        new TakeBackup(place, terminal)
+            .keeping(keep == null ? 0 : keep)
+            .atFullSpeed(fullSpeed)
+            .withSearchFiles(!noSearchFiles);
     if (parts.areGiven()) {
       refuseIf(follow, "only a whole backup can --follow");
       refuseIf(

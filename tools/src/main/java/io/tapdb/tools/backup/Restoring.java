@@ -168,6 +168,7 @@ final class Restoring {
               new SystemClock(),
               new Random(),
               readOnly);
+      List<String> leftOut = new ArrayList<>();
       Restoration.Listener progress =
           new Restoration.Listener() {
             @Override
@@ -187,12 +188,18 @@ final class Restoring {
             }
 
             @Override
+            public void searchIndexLeftOut(String problem) {
+              leftOut.add(problem + "; a restored node builds that search index instead");
+            }
+
+            @Override
             public void replayed(RestoredData data) throws IOException {
               finishing.finish(data);
             }
           };
       Restoration.Result result = new Restoration(plan, target, progress).run();
       bar.finish();
+      leftOut.forEach(terminal::warn);
       return result;
     }
   }

@@ -33,6 +33,7 @@ public final class TakeBackup {
   private final Terminal terminal;
   private int keep;
   private boolean fullSpeed;
+  private BackupRules rules = BackupRules.SOUND;
 
   public TakeBackup(Place dir, Terminal terminal) {
     this.dir = dir;
@@ -48,6 +49,12 @@ public final class TakeBackup {
   /** Sets whether a single backup goes on without pauses while its source takes writes. */
   TakeBackup atFullSpeed(boolean wanted) {
     fullSpeed = wanted;
+    return this;
+  }
+
+  /** Sets whether backups have the files of search indexes. */
+  TakeBackup withSearchFiles(boolean wanted) {
+    rules = wanted ? BackupRules.SOUND : BackupRules.WITHOUT_SEARCH_FILES;
     return this;
   }
 
@@ -102,8 +109,7 @@ public final class TakeBackup {
     BackupDirectory directory = dir.open(report.follows ? Use.FOLLOW : Use.BACKUP, report::warn);
     WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
     try {
-      start.accept(
-          new BackupPorts(peers, loop, loop, new SystemClock(), directory, BackupRules.SOUND));
+      start.accept(new BackupPorts(peers, loop, loop, new SystemClock(), directory, rules));
       return report.end.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof TapdbException why) {
@@ -196,6 +202,11 @@ public final class TakeBackup {
     @Override
     public void mending(String problem) {
       warn(problem + "; fetching it again");
+    }
+
+    @Override
+    public void searchIndexLeftOut(String problem) {
+      warn(problem + "; the backup goes on without the files of that search index");
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class ToolNode implements DryRun.ScratchNode {
       DataDirectory data = DataDirectory.open(directory, ServerOptions.ROCKSDB);
       Path imported = DurableDirectories.createPrivate(directory.resolve("base.import"));
       dir.plain().ifPresent(files -> link(plan.backup(), files, imported));
-      new Restoring(dir, plan, terminal).build(data, true);
+      new Restoring(dir, plan.withoutSearchFiles(), terminal).build(data, true);
       return start(directory);
     } catch (IOException | RuntimeException failed) {
       FileTrees.delete(directory);

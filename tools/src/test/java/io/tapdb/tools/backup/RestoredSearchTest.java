@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +77,69 @@ class RestoredSearchTest {
       assertThat(names(client, "c")).containsExactly("new", "old");
       assertFinds(client, "c", "old", 3);
       assertFinds(client, "c", "new", 3);
+    }
+  }
+
+  /** Restores into a new directory, and returns the number of indexes that have files there. */
+  private int restore(Path backup, String name) throws IOException {
+    Path data = directory.resolve(name).resolve("data");
+    Tool.ok("restore", "--dir", backup, "--dbpath", data);
+    return Files.exists(data.resolve("search")) ? list(data.resolve("search"), "").size() : 0;
+  }
+
+  private static List<Path> list(Path parent, String part) throws IOException {
+    try (Stream<Path> files = Files.list(parent)) {
+      return files.filter(file -> file.getFileName().toString().contains(part)).sorted().toList();
+    }
+  }
+
+  private static long indexed(RawClient client) {
+    return client.ok("{serverStatus: 1}").get("search").doc().get("documentsIndexed").int64();
+  }
+
+  @Test
+  void theFilesComeAlongUnlessTheyAreUnwantedDamagedOrMissing() throws IOException {
+    Path backup = directory.resolve("backup");
+    Path lean = directory.resolve("lean");
+    try (RunningServer node = RunningServer.start(directory.resolve("source"), Map.of());
+        RawClient client = node.client()) {
+      client.ok("{insert: 'c', documents: [{t: 'tea'}, {t: 'tea'}]}");
+      client.ok(
+          "{createSearchIndexes: 'c', indexes: [{name: 'a', "
+              + ALL
+              + "}, {name: 'b', "
+              + ALL
+              + "}]}");
+      Nodes.eventually(
+          () ->
+              assertThat(node.node().data().search().files().listed())
+                  .hasSize(2)
+                  .allSatisfy(
+                      index ->
+                          assertThat(node.node().data().search().files().note(index).isEmpty())
+                              .isFalse()));
+      Tool.ok("backup", Nodes.uri(node), "--dir", backup);
+      assertThat(Tool.ok("backup", Nodes.uri(node), "--dir", lean, "--no-search-files").getLast())
+          .contains("the files of search indexes");
+    }
+    assertThat(restore(lean, "without")).isZero();
+    assertThat(restore(backup, "whole")).isEqualTo(2);
+    try (RunningServer node = RunningServer.start(directory.resolve("whole"), Map.of());
+        RawClient client = node.client()) {
+      client.ok("{insert: 'c', documents: [{t: 'tea'}]}");
+      assertFinds(client, "c", "b", 3);
+      Nodes.eventually(() -> assertThat(indexed(client)).as("only the new document").isEqualTo(2));
+    }
+
+    List<Path> segments = list(backup.resolve("files"), ".cfs.");
+    Files.write(segments.getFirst(), new byte[(int) Files.size(segments.getFirst())]);
+    assertThat(restore(backup, "damaged")).isOne();
+    Files.delete(segments.getLast());
+    assertThat(restore(backup, "missing")).isZero();
+    assertThat(Tool.fails(1, "restore", "--dir", backup, "--check"))
+        .contains("builds that search index instead");
+    try (ToolNode node = ToolNode.start(directory.resolve("missing").resolve("data"))) {
+      assertThat(node.node().data().engine().search().areNone()).as("a tool builds none").isTrue();
     }
   }
 

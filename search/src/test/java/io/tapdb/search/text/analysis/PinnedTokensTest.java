@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Goal: the terms that indexes store never change unnoticed. If a new release of Lucene, ICU or
- * Commons Codec fails this test, existing indexes have to be built again after the upgrade.
+ * Commons Codec fails this test, raise the revision of the schema, so that existing indexes are
+ * replaced.
  */
 class PinnedTokensTest {
   private static final int ALL = Integer.MAX_VALUE;
