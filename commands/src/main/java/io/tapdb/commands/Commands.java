@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands;
 
+import io.tapdb.commands.search.AnalyzeSearchTextCommand;
+
 import io.tapdb.backup.source.BackupSource;
 import io.tapdb.commands.admin.BackupCommand;
 import io.tapdb.commands.admin.CompactCommand;
@@ -336,6 +338,7 @@ public final class Commands {
     SearchDefining defining = new SearchDefining(data, node.levels(), acknowledgement);
     List<Command> commands = new ArrayList<>(defining.commands(node.clock(), node.random()));
     commands.add(new ListSearchIndexesCommand(searchIndexes));
+    commands.add(new AnalyzeSearchTextCommand(data));
     commands.add(new SearchIndexStatesCommand(searchIndexes));
     return commands;
   }

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
+import io.tapdb.document.Operation;
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.search.text.TextTokens;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.SearchDefinition;
@@ -40,6 +45,11 @@ public final class LuceneFiles implements SearchFiles {
   public IndexFiles index(String name, SearchDefinition definition) {
     dictionaries.addAll(definition.dictionaries());
     return new LuceneIndex(name, directories, definition, Schemas.of(definition), heapBytes);
+  }
+
+  @Override
+  public Doc analyze(TextDefinition definition, SampleText sample, Operation operation) {
+    return TextTokens.of(definition, sample, operation);
   }
 
   @Override

@@ -102,6 +102,7 @@ class AdmissionTest {
           "listCollections",
           "listIndexes",
           "listSearchIndexes",
+          "analyzeSearchText",
           "listDatabases",
           "validateDBMetadata",
           "collStats",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.QueryErrorCode;
+
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Fields;
@@ -141,6 +143,11 @@ public record Fusion(
     }
   }
 
+  /** The inputs that begin with a search. */
+  public List<Pipeline> searches() {
+    return inputs.stream().map(FusionInput::pipeline).filter(input -> input.search() != null).toList();
+  }
+
   /**
    * This stage as the source of a pipeline.
    *
@@ -178,6 +185,13 @@ public record Fusion(
     boolean onlyFilters = before.stages().stream().allMatch(Match.class::isInstance);
     // a search has to stay the first stage, and conditions can follow it
     stages.addAll(onlyFilters && input.search() != null ? 1 : 0, before.stages());
+    if (!onlyFilters && input.search() != null) {
+      throw new TapdbException(
+          QueryErrorCode.STAGE_NOT_FIRST,
+          input.search().name()
+              + " in a fusion cannot read a view with other stages than $match. Search the view's"
+              + " collection, and put those stages after the search");
+    }
     if (!onlyFilters) {
       SearchStages.checkFirst(stages);
     }

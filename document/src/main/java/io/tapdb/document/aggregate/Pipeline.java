@@ -155,6 +155,11 @@ public final class Pipeline {
     return fusionAt() >= 0 && !hasSource();
   }
 
+  /** The fusion of a pipeline that {@link #fuses}. */
+  public Fusion fusion() {
+    return (Fusion) stages.get(fusionAt());
+  }
+
   private int fusionAt() {
     int at = stages.size() - 1;
     while (at >= 0 && !(stages.get(at) instanceof Fusion)) {
@@ -167,7 +172,7 @@ public final class Pipeline {
   public Pipeline fusing(String collection) {
     int at = fusionAt();
     List<Stage> rest = new ArrayList<>(stages.subList(at, stages.size()));
-    rest.set(0, ((Fusion) stages.get(at)).reading(collection, of(stages.subList(0, at))));
+    rest.set(0, fusion().reading(collection, of(stages.subList(0, at))));
     return of(rest);
   }
 

@@ -20,6 +20,11 @@ public interface SearchScope {
     return false;
   }
 
+  /** Where a search tells {@code explain} how it begins; null if nobody asks. */
+  default SearchTrace trace() {
+    return null;
+  }
+
   /** The document of a record; null if it does not exist. */
   Doc record(long recordId);
 

@@ -201,6 +201,9 @@ public final class Aggregations {
       Pipeline pipeline = sources.withFusion(request.namespace(), parsed);
       PipelineExplanation explanation = new PipelineExplanation(queries, sources, clock);
 
+      if (!verbosity.runs() && parsed.fuses()) {
+        return explanation.ofPlannedFusion(find(request), parsed.fusion(), pipeline);
+      }
       if (pipeline.hasSource()) {
         return explanation.ofSource(pipeline, verbosity.runs());
       }

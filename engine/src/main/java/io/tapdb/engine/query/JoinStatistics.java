@@ -1,14 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import java.util.ArrayList;
+import io.tapdb.document.bson.Doc;
+import java.util.List;
+import io.tapdb.document.Namespace;
+import io.tapdb.document.aggregate.Search;
+import io.tapdb.document.bson.Value;
+
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Stage;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What one stage of an explained pipeline has read of other collections. */
+/** What one stage of an explained pipeline has searched, and read of other collections. */
 final class JoinStatistics {
+  private static final int MAX_SEARCHES = 16;
+
+  private record Searched(Namespace collection, Doc argument, Doc trace) {}
+
+  private final List<Searched> searches = new ArrayList<>();
   private final Set<String> indexes = new TreeSet<>();
   private boolean joined;
   private long keys;
@@ -36,6 +48,25 @@ final class JoinStatistics {
   void hashed(long documentsRead) {
     scans += documentsRead > 0 ? 1 : 0;
     documents += documentsRead;
+  }
+
+  /** Whether a search should be traced. A join runs the same one for each of its documents. */
+  boolean lacks(Namespace collection, Search search) {
+    Value argument = Value.of(search.argument());
+    return searches.size() < MAX_SEARCHES
+        && searches.stream()
+            .noneMatch(known -> known.collection.equals(collection) && argument.sameBytes(Value.of(known.argument)));
+  }
+
+  void searched(Namespace collection, Search search, Doc trace) {
+    searches.add(new Searched(collection, search.argument(), trace));
+  }
+
+  /** Writes nothing for a stage without a search. */
+  void writeSearches(DocWriter into) {
+    if (!searches.isEmpty()) {
+      into.putDocs("searches", searches.stream().map(Searched::trace).toList());
+    }
   }
 
   /** Writes nothing for a stage that has read no other collection. */

@@ -22,9 +22,12 @@ final class JoinedViews {
    * @param view the stages of a view; null for a collection
    * @param random whether two reads of the same documents may differ
    */
-  record Source(Namespace collection, Pipeline view, boolean random) {
+  record Source(Namespace name, Namespace collection, Pipeline view, boolean random) {
     /** The pipeline to run on the collection for one on this source. */
     Pipeline before(Pipeline rest, WorkMeter meter) {
+      if (view != null && !view.stages().isEmpty() && rest.search() != null) {
+        throw ResolvedView.notSearchable(rest.search().name(), name);
+      }
       return view == null ? rest : view.followedBy(rest, meter);
     }
   }
@@ -55,7 +58,7 @@ final class JoinedViews {
       views.close(readView);
     }
     if (!ResolvedView.exists(catalog, namespace)) {
-      return new Source(namespace, null, false);
+      return new Source(namespace, namespace, null, false);
     }
     ParseContext context = parsing.get();
     ResolvedView view = ResolvedView.of(catalog, namespace, context.operation());
@@ -63,6 +66,6 @@ final class JoinedViews {
     // it is kept until the aggregation ends
     context.operation().queryMemory().part("the view " + namespace).resize(context.cost().bytes());
     return new Source(
-        view.collection(), stages, view.stages().stream().anyMatch(Pipeline::mayBeRandom));
+        namespace, view.collection(), stages, view.stages().stream().anyMatch(Pipeline::mayBeRandom));
   }
 }

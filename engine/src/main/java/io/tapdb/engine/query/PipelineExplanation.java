@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.aggregate.Fusion;
+
 import io.tapdb.document.Rows;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PushedDownFind;
@@ -36,12 +38,38 @@ final class PipelineExplanation {
     return stages(null, run(PipelineSources.NONE, pipeline.stages(), run), run);
   }
 
+  /**
+   * Explains a pipeline that begins with a fusion without running it. Only its searches begin.
+   *
+   * @param fused the pipeline with that fusion as its source
+   */
+  Doc ofPlannedFusion(FindRequest request, Fusion fusion, Pipeline fused) {
+    List<CountedRows> planned = run(PipelineSources.NONE, fused.stages(), false);
+    sources.swapStatistics(planned.getFirst().joins);
+    for (Pipeline input : fusion.searches()) {
+      sources.search(request, input, /* isOwn= */ false, /* explained= */ true).documents().close();
+    }
+    return stages(null, planned, false);
+  }
+
+  private Doc ofSearch(FindRequest request, Pipeline pipeline, boolean run) {
+    JoinStatistics searched = new JoinStatistics();
+    sources.swapStatistics(searched);
+    long start = clock.millis();
+    Rows hits = sources.search(request, pipeline, /* isOwn= */ true, /* explained= */ true).documents();
+    // a search for vectors does all its work before its first row
+    long millis = clock.millis() - start;
+    sources.swapStatistics(null);
+    List<CountedRows> ran = run(hits, pipeline.stages(), run);
+    ran.getFirst().joins = searched;
+    ran.forEach(stage -> stage.millis += millis);
+    return stages(null, ran, run);
+  }
+
   /** Explains a pipeline that begins with a collection. */
   Doc ofCollection(FindRequest request, PushedDownFind find, ReadView view, Verbosity verbosity) {
     if (find.rest().search() != null) {
-      Rows hits = sources.search(request, find.rest(), true, true).documents();
-      boolean runs = verbosity.runs();
-      return stages(null, run(hits, find.rest().stages(), runs), runs);
+      return ofSearch(request, find.rest(), verbosity.runs());
     }
     ScanContext scanContext = Queries.borrowed(request, view, context.operation());
     PushedDownFind part = queries.plans().adapted(find, request, scanContext);
@@ -72,7 +100,7 @@ final class PipelineExplanation {
   private final class CountedRows implements Rows {
     private final Stage stage;
     private final Rows rows;
-    private final JoinStatistics joins = new JoinStatistics();
+    private JoinStatistics joins = new JoinStatistics();
     private long count;
     private long millis;
 
@@ -126,6 +154,7 @@ final class PipelineExplanation {
       } else {
         writer.addOpen().copyAll(stage.stage.describe());
       }
+      stage.joins.writeSearches(writer);
       if (ran) {
         stage.joins.write(writer);
         writer

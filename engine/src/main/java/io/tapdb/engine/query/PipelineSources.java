@@ -96,7 +96,11 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
   /** The memory of the whole pipeline. */
   long heldBytes() {
-    return parsedBytes + operation.queryMemory().bytes();
+    long bytes = parsedBytes + operation.queryMemory().bytes();
+    for (SearchRows search : openSearches) {
+      bytes += search.heldBytes();
+    }
+    return bytes;
   }
 
   /** The environment of the stages. */
@@ -196,7 +200,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     refuseTextAndGeoMetadata(pipeline);
     SearchRows rows =
         new SearchRows(
-            new SearchRows.Setting(queries, searchIndexes, views, request, operation, explained),
+            new SearchRows.Setting(queries, searchIndexes, views, request, operation, statistics != null),
             pipeline.search(),
             openSearches::remove);
     openSearches.add(rows);
@@ -204,7 +208,11 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     if (isOwn) {
       operation.plan(rows.summary());
     }
-    rows.begin();
+    if (statistics != null && statistics.lacks(request.namespace(), pipeline.search())) {
+      statistics.searched(request.namespace(), pipeline.search(), rows.beginTraced(isOwn));
+    } else {
+      rows.begin();
+    }
     return new Beginning(rows, rest);
   }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.QueryErrorCode;
+import io.tapdb.document.aggregate.Search;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
@@ -130,14 +133,29 @@ public record ResolvedView(Namespace collection, List<Value> stages, Collation c
 
   /** The request with the stages of the view before its own. */
   public AggregateRequest aggregate(AggregateRequest request) {
+    List<Value> own = request.pipeline().doc().values();
+    if (!stages.isEmpty() && !own.isEmpty() && own.getFirst().isDocument()) {
+      String first = own.getFirst().doc().firstName();
+      if (Search.isOne(first)) {
+        throw notSearchable(first, request.namespace());
+      }
+    }
     DocWriter pipeline = begin();
-    request.pipeline().doc().values().forEach(pipeline::add);
+    own.forEach(pipeline::add);
     return new AggregateRequest(
         collection,
         pipeline.buildArray(),
         request.hint(),
         request.let(),
         options(request.options()));
+  }
+
+  /** The error for a search stage at the beginning of a pipeline over a view with stages. */
+  static TapdbException notSearchable(String stage, Namespace view) {
+    return new TapdbException(
+        QueryErrorCode.STAGE_NOT_FIRST,
+        (stage + " cannot read the view " + view + ", because its stages would run first.")
+            + " Search the view's collection, and put those stages after the search");
   }
 
   /** The aggregation that returns the documents of a query. */

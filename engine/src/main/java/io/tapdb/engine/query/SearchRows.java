@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.engine.searchindex.MissingIndexes;
+import io.tapdb.document.search.SearchTrace;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
@@ -66,6 +69,9 @@ final class SearchRows implements Rows, SearchScope {
   private OpenSearch index;
   private Hits hits;
 
+  /** Null except while an explained search begins. */
+  private SearchTrace trace;
+
   /** The one row of {@code $searchMeta} until it is taken. */
   private Doc meta;
 
@@ -107,7 +113,14 @@ final class SearchRows implements Rows, SearchScope {
     SearchIndexEntry entry = collection == null ? null : collection.searchIndex(query.index());
     if (entry != null) {
       index = setting.indexes().open(view.snapshot(), collection, entry, operation);
+      if (trace != null) {
+        trace.indexFound(index.definitionVersion());
+      }
       hits = index.read(state -> state.search(query, this));
+    } else if (trace != null) {
+      trace.indexMissing(MissingIndexes.reason(collection));
+    } else {
+      setting.indexes().missing().searched(setting.request().namespace(), collection, query.index());
     }
     if ((collection != null && search.returnsMeta()) || search.isMetaRead()) {
       Doc found = hits == null ? query.metaWithoutIndex() : index.read(state -> hits.meta());
@@ -117,6 +130,17 @@ final class SearchRows implements Rows, SearchScope {
         search.meta().set(() -> found);
       }
     }
+  }
+
+  /** Runs the query, and returns its {@link SearchTrace}. */
+  Doc beginTraced(boolean countsTerms) {
+    trace = new SearchTrace(setting.request().namespace().toString(), search.query().index(), countsTerms);
+    begin();
+    Doc traced = trace.build();
+    trace = null;
+    // until the pipeline ends: once here, and once in the reply
+    operation.queryMemory().part("the explanation of a search").resize(2L * traced.length());
+    return traced;
   }
 
   /** The summary of its plan, for the log and the profiler. */
@@ -185,7 +209,15 @@ final class SearchRows implements Rows, SearchScope {
     if (hold == null && hits != null && view != null && !search.returnsMeta()) {
       hold = setting.indexes().hold(timestamp);
     }
+    if (index != null) {
+      index.pin();
+    }
     closeView();
+  }
+
+  /** What its cursor pays besides the memory of the query. */
+  long heldBytes() {
+    return index == null ? 0 : index.cursorBytes();
   }
 
   private void closeView() {
@@ -229,6 +261,11 @@ final class SearchRows implements Rows, SearchScope {
   @Override
   public boolean isExplained() {
     return setting.explained();
+  }
+
+  @Override
+  public SearchTrace trace() {
+    return trace;
   }
 
   @Override

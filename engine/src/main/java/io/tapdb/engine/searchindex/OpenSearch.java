@@ -15,14 +15,20 @@ import java.io.UncheckedIOException;
  * query, and has the files checked.
  */
 public final class OpenSearch implements AutoCloseable {
+  /** Who is charged for the overlay. A request pays only for what it does not share. */
+  private enum Payer { REQUEST, NODE, CURSOR }
+
   private final LocalIndex index;
   private final Searchable state;
   private final QueryMemory.Part memory;
+  private final PinnedOverlays pinned;
+  private Payer payer = Payer.REQUEST;
 
-  private OpenSearch(LocalIndex index, Searchable state, QueryMemory.Part memory) {
+  private OpenSearch(LocalIndex index, Searchable state, QueryMemory.Part memory, PinnedOverlays pinned) {
     this.index = index;
     this.state = state;
     this.memory = memory;
+    this.pinned = pinned;
   }
 
   /** Something that reads the files. */
@@ -30,14 +36,14 @@ public final class OpenSearch implements AutoCloseable {
     T read(Searchable state) throws IOException;
   }
 
-  static OpenSearch of(LocalIndex index, Snapshot snapshot, Operation operation) {
+  static OpenSearch of(LocalIndex index, Snapshot snapshot, Operation operation, PinnedOverlays pinned) {
     QueryMemory.Part memory =
         operation.queryMemory().part("the changes that " + index.handle() + " does not have yet");
-    OpenSearch none = new OpenSearch(index, null, memory);
+    OpenSearch none = new OpenSearch(index, null, memory, pinned);
     Searchable state = null;
     try {
       state = none.read(unused -> index.at(snapshot, new Charge(operation, memory)));
-      return new OpenSearch(index, state, memory);
+      return new OpenSearch(index, state, memory, pinned);
     } finally {
       if (state == null) {
         memory.close();
@@ -65,8 +71,29 @@ public final class OpenSearch implements AutoCloseable {
     }
   }
 
+  /** The version of the definition that answers. */
+  public int definitionVersion() {
+    return index.handle().index().version();
+  }
+
+  /** Has the whole overlay accounted for, because a cursor keeps it beyond its request. */
+  public void pin() {
+    if (payer == Payer.REQUEST) {
+      payer = pinned.tryAdd(state) ? Payer.NODE : Payer.CURSOR;
+      memory.close();
+    }
+  }
+
+  /** What that cursor has to pay. */
+  public long cursorBytes() {
+    return payer == Payer.CURSOR ? state.heapBytes() : 0;
+  }
+
   @Override
   public void close() {
+    if (payer == Payer.NODE) {
+      pinned.remove(state);
+    }
     state.release();
     memory.close();
   }

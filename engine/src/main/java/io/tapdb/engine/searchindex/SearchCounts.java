@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** What the search indexes of a node have done since its start. Thread-safe. */
 public final class SearchCounts {
   final LongAdder queries = new LongAdder();
+  final LongAdder queriesWithoutIndex = new LongAdder();
   final LongAdder queriesThatIndexed = new LongAdder();
   final LongAdder recordsIndexed = new LongAdder();
   final LongAdder recordsSkipped = new LongAdder();
@@ -21,6 +22,7 @@ public final class SearchCounts {
   public void write(DocWriter into) {
     into.put("queries", queries.sum())
         .put("queriesThatIndexed", queriesThatIndexed.sum())
+        .put("queriesWithoutIndex", queriesWithoutIndex.sum())
         .put("documentsIndexed", recordsIndexed.sum())
         .put("documentsSkipped", recordsSkipped.sum())
         .put("rebuilds", rebuilds.sum())

@@ -10,6 +10,9 @@ public interface SearchEvents {
   /** What has happened. */
   enum Kind {
     BUILT,
+
+    /** A search has named an index that does not exist. */
+    MISSING,
     /** The files were given up, and are built again. */
     REBUILDING,
     /** The files are of an earlier release, and serve until new ones are built. */

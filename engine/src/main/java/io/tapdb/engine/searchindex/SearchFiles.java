@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.Operation;
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -53,6 +57,11 @@ public interface SearchFiles {
    * @throws TapdbException if the definition names something that does not exist
    */
   IndexFiles index(String name, SearchDefinition definition);
+
+  /** What an index would hold of a text, and what a query would make of it; this touches no file. */
+  default Doc analyze(TextDefinition definition, SampleText sample, Operation operation) {
+    throw new TapdbException(ErrorCode.SEARCH_NOT_ENABLED, "this node cannot search");
+  }
 
   /** The indexes that have files. */
   Set<String> names() throws IOException;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -39,6 +42,8 @@ public final class SearchIndexes implements AutoCloseable {
   private final LocalIndexes indexes;
   private final Indexer indexer;
   private final DerivedValues derived = new DerivedValues();
+  private final MissingIndexes missing;
+  private final PinnedOverlays pinned;
   private volatile boolean stopped;
 
   public SearchIndexes(VersionStore store, CatalogHistory catalogs, Setup setup) {
@@ -53,6 +58,8 @@ public final class SearchIndexes implements AutoCloseable {
             new LargeRecords());
     this.indexes = new LocalIndexes(shared);
     this.indexer = new Indexer(shared, indexes);
+    this.missing = new MissingIndexes(shared);
+    this.pinned = new PinnedOverlays(setup.settings().heapBytes() / 2);
   }
 
   /**
@@ -79,7 +86,7 @@ public final class SearchIndexes implements AutoCloseable {
     List<LocalIndex> versions = indexes.versions(collection, index);
     for (LocalIndex version : versions) {
       if (version.answers(operation)) {
-        OpenSearch opened = OpenSearch.of(version, snapshot, operation);
+        OpenSearch opened = OpenSearch.of(version, snapshot, operation, pinned);
         // after a drop no rows are put, so the state may lack changes
         if (version.handle().present() != null) {
           return opened;
@@ -94,6 +101,19 @@ public final class SearchIndexes implements AutoCloseable {
     throw versions.isEmpty()
         ? IndexGap.error(index, handle + " has failed: " + indexes.refusal(collection, index))
         : versions.getFirst().notBuilt();
+  }
+
+  public MissingIndexes missing() {
+    return missing;
+  }
+
+  /**
+   * The tokens of a text under a definition of type {@code search}.
+   *
+   * @throws TapdbException if the definition is wrong, or has no such field
+   */
+  public Doc analyze(Doc definition, SampleText sample, Operation operation) {
+    return shared.files().analyze((TextDefinition) check(SearchSyntax.TEXT_TYPE, definition), sample, operation);
   }
 
   /** See {@link SearchScope#derived}; the source is null if it does not exist. */
@@ -225,9 +245,9 @@ public final class SearchIndexes implements AutoCloseable {
     return () -> all.stream().noneMatch(LocalIndex::isMerging);
   }
 
-  /** What writers, shared overlays and synonyms take of the heap. */
+  /** What writers, shared and pinned overlays, and synonyms take of the heap. */
   public long heapBytes() {
-    return indexer.writerBytes() + shared.counts().overlayBytes.get() + derived.bytes();
+    return indexer.writerBytes() + shared.counts().overlayBytes.get() + pinned.bytes() + derived.bytes();
   }
 
   /** See {@link SearchFiles#dictionaryBytes}. */

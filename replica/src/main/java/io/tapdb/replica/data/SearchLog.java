@@ -13,12 +13,19 @@ record SearchLog(NodeLog log) implements SearchEvents {
   private static final int LOG_FAILED = 7316702;
   private static final int LOG_OUTDATED = 7316730;
   private static final int LOG_SKIPPED = 7316703;
+  private static final int LOG_MISSING = 7316720;
 
   @Override
   public void happened(Kind kind, Namespace collection, String index, String detail) {
     DocWriter facts = new DocWriter().put("namespace", collection.toString()).put("index", index);
     switch (kind) {
       case BUILT -> log.info(NodeLog.Component.INDEX, LOG_BUILT, "Built a search index", facts);
+      case MISSING ->
+          log.warn(
+              NodeLog.Component.INDEX,
+              LOG_MISSING,
+              "A search finds nothing, because its index does not exist",
+              facts.put("reason", detail));
       case REBUILDING ->
           log.warn(
               NodeLog.Component.INDEX,

@@ -11,10 +11,10 @@ final class CommandTargets {
   private static final Set<String> OF_COLLECTIONS =
       Set.of(
           """
-          ackReader aggregate cloneCollectionAsCapped collMod collStats collstats compact
-          convertToCapped count countExpired create createIndexes createReader createSearchIndexes
-          delete deleteIndexes distinct drop dropIndexes dropReader dropSearchIndex find
-          findAndModify findandmodify getMore insert killCursors listIndexes
+          ackReader aggregate analyzeSearchText cloneCollectionAsCapped collMod collStats collstats
+          compact convertToCapped count countExpired create createIndexes createReader
+          createSearchIndexes delete deleteIndexes distinct drop dropIndexes dropReader
+          dropSearchIndex find findAndModify findandmodify getMore insert killCursors listIndexes
           listSearchIndexes planCacheClear
           planCacheClearFilters planCacheListFilters planCacheSetFilter reIndex replicationReport
           setIndexCommitQuorum skipReplicationTask startReplication stopReplication update

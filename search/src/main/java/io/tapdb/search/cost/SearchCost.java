@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.cost;
 
+import io.tapdb.document.Operation;
+
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.search.SearchScope;
@@ -24,6 +26,10 @@ public final class SearchCost implements AutoCloseable {
     this.scope = scope;
     kept = part("the terms and values of a search");
     held = part("the matches of a search in one segment");
+  }
+
+  public Operation operation() {
+    return scope.operation();
   }
 
   public WorkMeter meter() {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.terms;
 
+import java.util.function.Function;
+
 import java.io.IOException;
 import org.apache.lucene.index.FilteredTermsEnum;
 import org.apache.lucene.index.Terms;
@@ -38,6 +40,11 @@ public final class KeyRange extends TermFamily {
   @Override
   public boolean has(BytesRef term) {
     return term.compareTo(from) >= (withFrom ? 0 : 1) && !isBeyond(term);
+  }
+
+  /** The range in Lucene's notation, given how to print a key, which is null at an open end. */
+  public String describe(Function<BytesRef, String> key) {
+    return field + (withFrom ? ":[" : ":{") + key.apply(from) + " TO " + key.apply(to) + (withTo ? "]" : "}");
   }
 
   private boolean isBeyond(BytesRef term) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.document.search.SearchTrace;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.TapdbException;
@@ -143,6 +145,7 @@ class TextFuzzTest {
 
   private static int run(TextIndex index, Doc request) {
     int rows = 0;
+    index.trace = new SearchTrace("test.c", "default", true);
     try (Hits hits = index.search(request)) {
       hits.meta();
       for (; hits.next(); rows++) {

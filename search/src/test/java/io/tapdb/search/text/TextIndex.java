@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
+import io.tapdb.document.search.SearchTrace;
+
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.Operation;
@@ -50,6 +52,7 @@ final class TextIndex implements SearchScope, AutoCloseable {
   final Map<String, List<Doc>> collections = new HashMap<>();
   Operation operation = Operation.UNSTOPPABLE;
   long wanted;
+  SearchTrace trace;
 
   private final List<Doc> records;
   private final IndexReader reader;
@@ -186,6 +189,11 @@ final class TextIndex implements SearchScope, AutoCloseable {
   @Override
   public Operation operation() {
     return operation;
+  }
+
+  @Override
+  public SearchTrace trace() {
+    return trace;
   }
 
   @Override

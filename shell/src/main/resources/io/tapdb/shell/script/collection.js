@@ -215,6 +215,9 @@
       const which = typeof name === 'string' ? { name } : {};
       return this._database._drain({ aggregate: this._name, pipeline: [{ $listSearchIndexes: which }], cursor: {} });
     }
+    analyzeSearchText(text, options) {
+      return this._run('analyzeSearchText', { text }, tap.given(options));
+    }
     updateSearchIndex(name, definition) {
       this._change('updateSearchIndex', { name, definition });
     }

@@ -60,6 +60,7 @@
         ['createIndex(KEYS, OPTIONS), getIndexes(), dropIndex(NAME)', 'indexes'],
         ['createSearchIndex(NAME, TYPE, DEFINITION)', 'an index for $search or $vectorSearch; TYPE is "search" or "vectorSearch"'],
         ['getSearchIndexes(), updateSearchIndex, dropSearchIndex', 'list, change or drop search indexes'],
+        ['analyzeSearchText(TEXT, {index, path})', 'show the tokens that a search index makes of a text'],
         ['explain().find(FILTER)', 'shows the query plan'],
         ['indexAdvice()', 'the costliest queries, and indexes to create or drop'],
         ['stats(), validate()', 'statistics; consistency check'],

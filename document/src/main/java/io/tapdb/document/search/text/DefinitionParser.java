@@ -46,6 +46,10 @@ final class DefinitionParser {
     for (Map.Entry<String, List<Indexed>> set : spec.each("typeSets", this::typeSet)) {
       addOnce(typeSets, set.getKey(), set.getValue(), "typeSets");
     }
+    if (!spec.has("mappings")) {
+      // the tests of MongoDB's drivers expect exactly this text
+      throw SearchError.of("Attribute mappings missing.");
+    }
     Mapping root = spec.read("mappings", mappings -> mapping(mappings, ""));
     levels.put("", new Level("", root, StoredSource.parse(spec, true)));
     Map<String, TextDefinition.Synonyms> synonyms = new LinkedHashMap<>();

@@ -27,7 +27,7 @@ class TextSyntaxTest {
       quoteCharacter = '`',
       textBlock =
           """
-          analyzer: 'lucene.english'                              | "mappings" is required
+          analyzer: 'lucene.english'                              | Attribute mappings missing.
           mappings: {}, Analyzer: 'x'                             | unrecognized field "Analyzer"
           mappings: {dynamic: 'true'}                             | "mappings.dynamic" must be a boolean
           mappings: {dynamic: {typeSet: 'x'}}                     | not defined

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.analysis;
 
+import io.tapdb.document.Operation;
+
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.Operator;
@@ -51,7 +53,7 @@ public record Analysis(Analyzer analyzer, double growth) {
 
   /** The first tokens of a text in a query. */
   public Tokens firstTokens(int most, String text, SearchCost payer) {
-    return paid(cost(text), payer, () -> first(most, text));
+    return run(text, payer.operation(), () -> first(most, text));
   }
 
   Tokens first(int most, String text) {
@@ -76,16 +78,21 @@ public record Analysis(Analyzer analyzer, double growth) {
   /** A part of a term with its letters changed as in a term, but neither split nor stemmed. */
   public String normalized(String text, SearchCost payer) {
     double chars = Math.min(cost(text), (double) BUDGET);
-    return paid(chars, payer, () -> analyzer.normalize("", text).utf8ToString());
+    return paid(chars, payer.operation(), () -> analyzer.normalize("", text).utf8ToString());
+  }
+
+  /** Runs an analysis of a text at the cost of a request. */
+  public <T> T run(String text, Operation payer, Supplier<T> analysis) {
+    return paid(cost(text), payer, analysis);
   }
 
   /** An analyzer may read all of a text before it gives a token, and cannot be interrupted. */
-  private static <T> T paid(double chars, SearchCost payer, Supplier<T> analysis) {
+  private static <T> T paid(double chars, Operation payer, Supplier<T> analysis) {
     if (chars > BUDGET) {
       throw SearchError.of("the query is too long for its analyzer");
     }
     long work = WORK_OF_CHAR * (long) chars;
-    try (QueryMemory.Part memory = payer.part("the analysis of a search's text")) {
+    try (QueryMemory.Part memory = payer.queryMemory().part("the analysis of a search's text")) {
       memory.resize(BYTES_OF_CHAR * (long) chars);
       payer.meter().pass((long) chars);
       return payer.meter().call(work, analysis);

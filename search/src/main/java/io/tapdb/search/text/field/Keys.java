@@ -40,7 +40,7 @@ public final class Keys {
     return new BytesRef(new byte[] {(byte) (key.bytes[key.offset] + 1)});
   }
 
-  /** The string of a token's key. */
+  /** The string of a token's key, or any other value but a number. */
   public static Value string(BytesRef key) {
     return new KeyReader(bytes(key), new byte[0]).next(false);
   }

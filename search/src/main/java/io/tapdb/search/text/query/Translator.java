@@ -60,7 +60,12 @@ public final class Translator implements AutoCloseable {
   public Query query(Operator operator, Fields fields, String forFacet) throws IOException {
     facet = forFacet;
     try {
-      return searcher.rewrite(translate(operator, fields));
+      Query translated = translate(operator, fields);
+      Query rewritten = searcher.rewrite(translated);
+      if (scope.trace() != null && forFacet == null) {
+        new QueryTracer(scope.trace(), fields).query(translated, rewritten, searcher);
+      }
+      return rewritten;
     } catch (IndexSearcher.TooManyClauses tooMany) {
       throw Translation.tooManyTerms();
     } catch (TooComplexToDeterminizeException tooComplex) {
@@ -102,6 +107,9 @@ public final class Translator implements AutoCloseable {
   }
 
   private Query leaf(Operator operator, Fields fields) {
+    if (scope.trace() != null) {
+      new QueryTracer(scope.trace(), fields).paths(operator);
+    }
     WordQueries words = new WordQueries(fields, translation);
     ValueQueries values = new ValueQueries(fields, () -> translation.countTerm(0));
     return switch (operator) {
