@@ -13,6 +13,7 @@ import { layOut } from "./page/model/layout.js";
 import { members, syncTree } from "./page/model/members.js";
 import { commandName, planOf } from "./page/model/operations.js";
 import { processOf } from "./page/model/processes.js";
+import { lagOf, recallOf, stateOf } from "./page/model/search.js";
 import { verdict } from "./page/model/verdict.js";
 
 /** A primary, and a secondary that is some seconds behind at each stage. */
@@ -221,4 +222,14 @@ test("a long command keeps its name", () => {
 test("the keys that a slow query has skipped count as examined", () => {
   assert.equal(planOf({ planSummary: "IXSCAN", keysExamined: 15_000, docsExamined: 20 }), "IXSCAN · 15,020 examined");
   assert.equal(planOf({}), "");
+});
+
+test("a search index shows no figure that it does not have", () => {
+  const building = { type: "vectorSearch", state: "BUILDING", progress: 0.999, lagSeconds: 0 };
+  assert.deepEqual(stateOf(building), ["warn", "building, 99 %"]);
+  assert.equal(lagOf(building), null);
+  assert.deepEqual(recallOf(building), { text: "not measured" });
+  assert.equal(recallOf({ type: "search" }), null);
+  assert.deepEqual(recallOf({ type: "search", recall: 0, recallIsLow: true }), { text: "0.000", warns: true });
+  assert.deepEqual(lagOf({ state: "READY", lagSeconds: 180 }), { text: "3 min", warns: true });
 });

@@ -129,6 +129,15 @@ test("collections and indexes with their sizes", async () => {
   await page.getByLabel("Find collections").clear();
 });
 
+test("search indexes with their state", async () => {
+  await visit(page, "Search");
+  await shows(page, "No search indexes");
+  const products = await set.shop.createCollection("products");
+  await products.createSearchIndex({ name: MARKUP, definition: { mappings: { dynamic: true } } });
+  await products.aggregate([{ $search: { index: "mistyped", exists: { path: "a" } } }]).toArray();
+  await shows(region(page, "Search indexes"), MARKUP, "shop.products", "ready", /^[\d.]+ K?i?B$/, "a missing index");
+});
+
 test("replication beyond the set", async () => {
   await visit(page, "Replication");
   await shows(

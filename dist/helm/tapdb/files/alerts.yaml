@@ -139,6 +139,43 @@ groups:
         annotations:
           summary: The members of {{ $labels.job }} have different data.
           description: replSetHealth names the documents and the odd member. Run resync on that member, then run replSetCompare.
+      - alert: TapDBSearchIndexFailing
+        expr: tapdb_search_index_state{job="tapdb"} == 3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The search index {{ $labels.index }} of {{ $labels.ns }} cannot be written on {{ $labels.instance }}.
+          description: Its searches get slower, and then fail. replSetHealth on that member has the reason.
+      - alert: TapDBSearchIndexNotBuilt
+        expr: tapdb_search_index_state{job="tapdb"} == 2
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The search index {{ $labels.index }} of {{ $labels.ns }} does not answer on {{ $labels.instance }}.
+          description: It is still being built. Watch its progress in the console, and stop no member that has it.
+      - alert: TapDBSearchIndexLags
+        expr: tapdb_search_index_lag_seconds{job="tapdb"} > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The search index {{ $labels.index }} of {{ $labels.ns }} is {{ $value | humanizeDuration }} behind on {{ $labels.instance }}.
+          description: Searches wait for it, and a primary may delay writes. Write less, or index fewer fields.
+      - alert: TapDBSearchIndexLacksRoom
+        expr: >-
+          tapdb_search_index_disk_bytes{job="tapdb"} > on (namespace, job, instance) group_left ()
+          (tapdb_disk_total_bytes{job="tapdb"} - tapdb_disk_used_bytes{job="tapdb"})
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The search index {{ $labels.index }} of {{ $labels.ns }} is larger than the free space of {{ $labels.instance }}.
+          description: An update or a full merge needs room for a second copy. Enlarge the disk.
+      - alert: TapDBSearchIndexRecallLow
+        expr: tapdb_search_index_recall{job="tapdb"} < 0.9
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The search index {{ $labels.index }} of {{ $labels.ns }} finds only {{ $value | humanizePercentage }} of the nearest vectors on {{ $labels.instance }}.
+          description: Search with more numCandidates. replSetHealth on that member names the field.
       - alert: TapDBLinkStopped
         expr: max by (namespace, job, origin, target) (tapdb_link_state{job="tapdb"}) == 2
         for: 5m

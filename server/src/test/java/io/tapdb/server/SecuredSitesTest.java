@@ -242,6 +242,7 @@ final class SecuredSitesTest {
             "errors",
             "node",
             "processes",
+            "search",
             "sizes")) {
       assertThat(get("/api/" + name, "none:p").code()).as(name).isEqualTo(13);
     }

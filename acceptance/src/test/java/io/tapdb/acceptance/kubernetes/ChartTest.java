@@ -251,6 +251,41 @@ class ChartTest {
   }
 
   @Test
+  void eachAlertOfSearchNamesOnlyTheIndexInTrouble() throws Exception {
+    Files.copy(Programs.CHART.resolve("files/alerts.yaml"), programs.home().resolve("alerts.yaml"));
+    Files.writeString(
+        programs.home().resolve("search.yaml"),
+        """
+        rule_files: [alerts.yaml]
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'tapdb_disk_total_bytes{job="tapdb"}', values: 100x40}
+              - {series: 'tapdb_disk_used_bytes{job="tapdb"}', values: 60x40}
+              - {series: 'tapdb_search_index_state{job="tapdb", index="well"}', values: 1x40}
+              - {series: 'tapdb_search_index_disk_bytes{job="tapdb", index="well"}', values: 39x40}
+              - {series: 'tapdb_search_index_lag_seconds{job="tapdb", index="well"}', values: 5x40}
+              - {series: 'tapdb_search_index_recall{job="tapdb", index="well"}', values: 0.97x40}
+              - {series: 'tapdb_search_index_state{job="tapdb", index="a"}', values: 3x40}
+              - {series: 'tapdb_search_index_state{job="tapdb", index="b"}', values: 2x40}
+              - {series: 'tapdb_search_index_lag_seconds{job="tapdb", index="c"}', values: 90x40}
+              - {series: 'tapdb_search_index_disk_bytes{job="tapdb", index="d"}', values: 41x40}
+              - {series: 'tapdb_search_index_recall{job="tapdb", index="e"}', values: 0.8x40}
+            promql_expr_test:
+              - expr: group by (alertname, index) (ALERTS{alertstate="firing", index!=""})
+                eval_time: 35m
+                exp_samples:
+                  - {labels: '{alertname="TapDBSearchIndexFailing", index="a"}', value: 1}
+                  - {labels: '{alertname="TapDBSearchIndexNotBuilt", index="b"}', value: 1}
+                  - {labels: '{alertname="TapDBSearchIndexLags", index="c"}', value: 1}
+                  - {labels: '{alertname="TapDBSearchIndexLacksRoom", index="d"}', value: 1}
+                  - {labels: '{alertname="TapDBSearchIndexRecallLow", index="e"}', value: 1}
+        """);
+
+    programs.run("promtool test rules search.yaml").succeeded();
+  }
+
+  @Test
   void hasTheVersionOfTheImage() throws IOException {
     Manifest chart = Manifest.parse(Files.readString(Programs.CHART.resolve("Chart.yaml")));
 

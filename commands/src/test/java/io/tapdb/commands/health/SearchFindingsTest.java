@@ -19,7 +19,7 @@ class SearchFindingsTest {
         IntStream.range(0, collections)
             .boxed()
             .collect(Collectors.toMap(each -> new Namespace("shop", "c" + each), each -> 75L));
-    return SearchFindings.of(new SearchSummary(collections, 0, 0, 75, List.of(), lags));
+    return SearchFindings.of(new SearchSummary(collections, 0, 0, 75, List.of(), lags, List.of()));
   }
 
   @Test

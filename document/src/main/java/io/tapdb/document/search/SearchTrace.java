@@ -31,7 +31,7 @@ public final class SearchTrace {
     facts.put("namespace", namespace).put("index", shortened(index));
   }
 
-  /** A name from a request, cut to a length that no index, and hardly a path or term, exceeds. */
+  /** A text for a report, cut to a length that no name of an index exceeds. */
   public static String shortened(String name) {
     return name.length() <= MAX_NAME_CHARS ? name : name.substring(0, MAX_NAME_CHARS) + "...";
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import java.util.Comparator;
+
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -26,14 +28,18 @@ public record SearchSummary(
     long diskBytes,
     long lagSeconds,
     List<Failure> failed,
-    Map<Namespace, Long> overloaded) {
-  public static final SearchSummary NONE = new SearchSummary(0, 0, 0, 0, List.of(), Map.of());
+    Map<Namespace, Long> overloaded,
+    List<IndexSummary> each) {
+  public static final SearchSummary NONE = new SearchSummary(0, 0, 0, 0, List.of(), Map.of(), List.of());
 
   /** From this lag on, a collection that the indexer cannot keep up with counts as overloaded. */
   private static final long OVERLOAD_SECONDS = 60;
 
   private static final long MILLIS_PER_SECOND_OF_LAG = 20;
   private static final long MAX_DELAY_MILLIS = 2000;
+
+  /** Bounds a reply, and the series of metrics. */
+  private static final int MAX_ROWS = 1000;
 
   /** An index that cannot be written. */
   public record Failure(Namespace collection, String index, String reason) {}
@@ -43,12 +49,16 @@ public record SearchSummary(
     int building = 0;
     long bytes = 0;
     long lag = 0;
+    List<IndexSummary> each = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
     Map<Namespace, Long> overloaded = new HashMap<>();
     for (CollectionEntry collection : collections) {
       for (SearchIndexEntry index : collection.searchIndexes()) {
         List<VersionStatus> versions = local.status(collection, index);
         indexes++;
+        if (!versions.isEmpty()) {
+          each.add(new IndexSummary(collection.namespace(), versions));
+        }
         building += versions.isEmpty() || versions.getFirst().queryable() ? 0 : 1;
         versions.stream()
             .filter(version -> version.failure() != null)
@@ -65,7 +75,7 @@ public record SearchSummary(
         }
       }
     }
-    return new SearchSummary(indexes, building, bytes, lag, failed, overloaded);
+    return new SearchSummary(indexes, building, bytes, lag, failed, overloaded, each);
   }
 
   /** How long a write to a collection should wait: the longer, the further its indexes lag. */
@@ -81,5 +91,16 @@ public record SearchSummary(
         .put("failed", failed.size())
         .put("diskBytes", diskBytes)
         .put("lagSeconds", lagSeconds);
+  }
+
+  /** Writes a row for each index: first those in the worst state, then the largest. */
+  public void writeEach(DocWriter into) {
+    Comparator<IndexSummary> order =
+        Comparator.comparing(IndexSummary::state)
+            .thenComparing(index -> index.lagSeconds() >= OVERLOAD_SECONDS)
+            .thenComparingLong(IndexSummary::diskBytes)
+            .reversed();
+    into.putDocs("all", each.stream().sorted(order).limit(MAX_ROWS).map(IndexSummary::row).toList())
+        .put("omitted", Math.max(0, each.size() - MAX_ROWS));
   }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /**
- * The metrics that come from lists in {@code serverStatus}: durations, errors and jobs. They go
+ * The metrics that come from lists in {@code serverStatus}: durations, errors, jobs and search indexes. They go
  * past Micrometer, which has no histogram whose buckets somebody else has counted.
  */
 final class ListedMetrics implements MultiCollector {
@@ -48,9 +48,14 @@ final class ListedMetrics implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    return MetricSnapshots.of(
-        durations(),
-        errors(),
+    MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(durations()).metricSnapshot(errors());
+    jobMetrics().forEach(all::metricSnapshot);
+    SearchIndexMetrics.of(rows("searchIndexes.all")).forEach(all::metricSnapshot);
+    return all.build();
+  }
+
+  private List<GaugeSnapshot> jobMetrics() {
+    return List.of(
         jobs("tapdb_job_failed", "failed", 1, "1 if the last run of the job has failed"),
         jobs("tapdb_job_running", "running", 1, "1 while the job runs"),
         jobs(

@@ -11,9 +11,10 @@ import { linksView } from "./view/links.js";
 import { nowView } from "./view/now.js";
 import { drawPlots, timeAt } from "./view/plots.js";
 import { queriesView } from "./view/queries.js";
+import { searchView } from "./view/search.js";
 import { setView } from "./view/set.js";
 
-const VIEWS = [setView, hourView, queriesView, dataView, linksView, backupsView, nowView];
+const VIEWS = [setView, hourView, queriesView, dataView, searchView, linksView, backupsView, nowView];
 
 /** @type {Choices} */
 const choices = { minutes: 60, moment: null, search: "", contains: "", unfolded: new Set() };

@@ -17,6 +17,10 @@ interface Replies {
     totalDatabases: number;
     totalCollections: number;
   };
+  search: {
+    search: { queriesWithoutIndex: number };
+    searchIndexes: { all: SearchIndex[]; omitted: number };
+  };
   queries: {
     shapes: Shape[];
     create: { ns: string; command: string; workSaved: number; shapes: string[] }[];
@@ -104,6 +108,21 @@ interface MemberConfig {
   hidden?: boolean;
   spare?: boolean;
   secondaryDelaySecs?: number;
+}
+
+interface SearchIndex {
+  ns: string;
+  name: string;
+  type: string;
+  state: "READY" | "UPDATING" | "BUILDING" | "FAILING";
+  message?: string;
+  progress: number;
+  diskBytes: number;
+  segments: number;
+  lagSeconds: number;
+  recall?: number;
+  recallIsLow?: boolean;
+  incompleteDocuments: number;
 }
 
 interface LinkReport {

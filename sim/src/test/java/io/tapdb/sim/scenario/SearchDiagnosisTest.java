@@ -120,4 +120,18 @@ class SearchDiagnosisTest {
     Map.of("index: 'x'", 27, "index: 'v'", 2, "analyzer: 'x'", 8, "path: 't', analyzer: 'own'", 72, "multi: 'x'", 72, "path: 't', type: 'x'", 2, "path: 1", 14)
         .forEach((option, code) -> assertThat(node.run("test", request + option + "}").get("code").int32()).as(option).isEqualTo(code));
   }
+
+  private List<Doc> indexes() {
+    return node.ok("admin", "{serverStatus: 1, searchIndexes: 1}").get("searchIndexes").doc().get("all").doc().documents();
+  }
+
+  @Test
+  void serverStatusHasARowForEachIndexWhileItExists() {
+    assertThat(indexes()).hasSize(2).allMatch(row -> row.get("state").string().equals("READY") && row.get("diskBytes").int64() > 0);
+
+    node.ok("{drop: 'c'}");
+    set.advance(3000);
+
+    assertThat(indexes()).isEmpty();
+  }
 }
