@@ -30,7 +30,7 @@ public final class AnalyzeSearchTextCommand extends Command {
           .needs(Action.LIST_SEARCH_INDEXES.onCollection())
           .build();
   private static final Set<String> FIELDS = Set.of("text", "index", "path", "type", "multi", "analyzer");
-  private static final int MAX_TEXT_BYTES = 256 << 10;
+  private static final int MAX_TEXT_BYTES = 64 << 10;
 
   private final NodeData data;
 
@@ -57,7 +57,7 @@ public final class AnalyzeSearchTextCommand extends Command {
   private static SampleText sample(Arguments arguments) {
     for (String field : FIELDS) {
       if (arguments.isGiven(field) && arguments.value(field).length() > MAX_TEXT_BYTES) {
-        throw new TapdbException(ErrorCode.BAD_VALUE, "'" + field + "' must be shorter than 256 KiB");
+        throw new TapdbException(ErrorCode.BAD_VALUE, "'" + field + "' must be shorter than 64 KiB");
       }
     }
     String type = arguments.string("type", null);

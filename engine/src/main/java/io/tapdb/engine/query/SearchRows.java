@@ -210,7 +210,7 @@ final class SearchRows implements Rows, SearchScope {
       hold = setting.indexes().hold(timestamp);
     }
     if (index != null) {
-      index.pin();
+      setting.indexes().pin(index);
     }
     closeView();
   }

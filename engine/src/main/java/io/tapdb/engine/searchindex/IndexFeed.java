@@ -52,6 +52,9 @@ final class IndexFeed {
   private final AtomicLong skipped = new AtomicLong();
   private long untrimmedRows;
 
+  /** The size of the files at the last refresh, also during a build. */
+  private volatile long diskBytes;
+
   IndexFeed(SearchIndexHandle handle, IndexFiles files, Overlay overlay) {
     this.handle = handle;
     this.files = files;
@@ -112,6 +115,7 @@ final class IndexFeed {
     close();
     watermarks = null;
     committed = null;
+    diskBytes = 0;
     overlay.replace(null, null);
     handle.shared().files().delete(handle.name());
   }
@@ -274,6 +278,7 @@ final class IndexFeed {
     }
     Searchable state = files.refresh();
     refreshed = watermarks;
+    diskBytes = state.diskBytes();
     if (watermarks.isBuilt()) {
       overlay.replace(state, watermarks);
     } else {
@@ -332,5 +337,9 @@ final class IndexFeed {
 
   long skipped() {
     return skipped.get();
+  }
+
+  long diskBytes() {
+    return diskBytes;
   }
 }

@@ -427,7 +427,7 @@ final class LocalIndex {
           feed.lagSeconds(),
           feed.skipped(),
           leftOut(state),
-          state == null ? 0 : state.diskBytes(),
+          feed.diskBytes(),
           state == null ? 0 : state.segments(),
           isMerging(),
           feed.isBuilt() && behind && fedAt - keptUpAt >= BUSY_MILLIS);

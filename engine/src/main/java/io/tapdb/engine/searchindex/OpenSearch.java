@@ -21,14 +21,15 @@ public final class OpenSearch implements AutoCloseable {
   private final LocalIndex index;
   private final Searchable state;
   private final QueryMemory.Part memory;
-  private final PinnedOverlays pinned;
   private Payer payer = Payer.REQUEST;
 
-  private OpenSearch(LocalIndex index, Searchable state, QueryMemory.Part memory, PinnedOverlays pinned) {
+  /** Null until it is pinned. */
+  private PinnedOverlays pinned;
+
+  private OpenSearch(LocalIndex index, Searchable state, QueryMemory.Part memory) {
     this.index = index;
     this.state = state;
     this.memory = memory;
-    this.pinned = pinned;
   }
 
   /** Something that reads the files. */
@@ -36,14 +37,14 @@ public final class OpenSearch implements AutoCloseable {
     T read(Searchable state) throws IOException;
   }
 
-  static OpenSearch of(LocalIndex index, Snapshot snapshot, Operation operation, PinnedOverlays pinned) {
+  static OpenSearch of(LocalIndex index, Snapshot snapshot, Operation operation) {
     QueryMemory.Part memory =
         operation.queryMemory().part("the changes that " + index.handle() + " does not have yet");
-    OpenSearch none = new OpenSearch(index, null, memory, pinned);
+    OpenSearch none = new OpenSearch(index, null, memory);
     Searchable state = null;
     try {
       state = none.read(unused -> index.at(snapshot, new Charge(operation, memory)));
-      return new OpenSearch(index, state, memory, pinned);
+      return new OpenSearch(index, state, memory);
     } finally {
       if (state == null) {
         memory.close();
@@ -76,15 +77,15 @@ public final class OpenSearch implements AutoCloseable {
     return index.handle().index().version();
   }
 
-  /** Has the whole overlay accounted for, because a cursor keeps it beyond its request. */
-  public void pin() {
+  void pin(PinnedOverlays in) {
     if (payer == Payer.REQUEST) {
+      pinned = in;
       payer = pinned.tryAdd(state) ? Payer.NODE : Payer.CURSOR;
       memory.close();
     }
   }
 
-  /** What that cursor has to pay. */
+  /** What the cursor that has {@linkplain SearchIndexes#pin pinned} it has to pay. */
   public long cursorBytes() {
     return payer == Payer.CURSOR ? state.heapBytes() : 0;
   }

@@ -86,7 +86,7 @@ public final class SearchIndexes implements AutoCloseable {
     List<LocalIndex> versions = indexes.versions(collection, index);
     for (LocalIndex version : versions) {
       if (version.answers(operation)) {
-        OpenSearch opened = OpenSearch.of(version, snapshot, operation, pinned);
+        OpenSearch opened = OpenSearch.of(version, snapshot, operation);
         // after a drop no rows are put, so the state may lack changes
         if (version.handle().present() != null) {
           return opened;
@@ -101,6 +101,11 @@ public final class SearchIndexes implements AutoCloseable {
     throw versions.isEmpty()
         ? IndexGap.error(index, handle + " has failed: " + indexes.refusal(collection, index))
         : versions.getFirst().notBuilt();
+  }
+
+  /** Has the whole overlay of a search accounted for, because a cursor keeps it beyond its request. */
+  public void pin(OpenSearch search) {
+    search.pin(pinned);
   }
 
   public MissingIndexes missing() {
