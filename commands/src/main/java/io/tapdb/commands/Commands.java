@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands;
 
-import io.tapdb.commands.search.AnalyzeSearchTextCommand;
-
 import io.tapdb.backup.source.BackupSource;
 import io.tapdb.commands.admin.BackupCommand;
 import io.tapdb.commands.admin.CompactCommand;
@@ -83,6 +81,7 @@ import io.tapdb.commands.report.CollectionReports;
 import io.tapdb.commands.report.NodeReports;
 import io.tapdb.commands.report.NodeStages;
 import io.tapdb.commands.report.ShapeReport;
+import io.tapdb.commands.search.AnalyzeSearchTextCommand;
 import io.tapdb.commands.search.ListSearchIndexesCommand;
 import io.tapdb.commands.search.SearchDefining;
 import io.tapdb.commands.search.SearchIndexStatesCommand;

@@ -99,7 +99,8 @@ final class StatusSections {
         new Section("oplog", false, store::oplog),
         new Section("mirroredReads", false, into -> hooks.mirror().write(into)),
         new Section("deployment", false, into -> node.process().deployment().write(into)),
-        new Section("searchIndexes", false, into -> node.engine().search().summary().writeEach(into)),
+        new Section(
+            "searchIndexes", false, into -> node.engine().search().summary().writeEach(into)),
         new Section("errors", false, node.counters().errors::write),
         new Section("requestDurations", false, hooks.slow().latencies()::writeWithoutLongPolls));
   }

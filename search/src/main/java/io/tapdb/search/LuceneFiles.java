@@ -2,13 +2,11 @@
 package io.tapdb.search;
 
 import io.tapdb.document.Operation;
-import io.tapdb.document.search.text.SampleText;
-import io.tapdb.document.search.text.TextDefinition;
-import io.tapdb.search.text.TextTokens;
-
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.LanguageDictionary;
 import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.engine.searchindex.IndexFiles;
 import io.tapdb.engine.searchindex.PinnedCommit;
 import io.tapdb.engine.searchindex.SearchFiles;
@@ -17,6 +15,7 @@ import io.tapdb.search.index.Directories;
 import io.tapdb.search.index.LuceneIndex;
 import io.tapdb.search.index.OpenCommit;
 import io.tapdb.search.index.StagedDirectory;
+import io.tapdb.search.text.TextTokens;
 import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search;
 
-import java.util.ArrayList;
-import io.tapdb.search.index.HeapDirectories;
-import io.tapdb.engine.searchindex.IndexingRules;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
+import io.tapdb.engine.searchindex.IndexingRules;
+import io.tapdb.search.index.HeapDirectories;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The overlays that cursors keep are in an account, also after the files have caught up. */
 class IdleCursorsTest {
   private static final int DOCUMENT_BYTES = 400_000;
 
-  private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND, new HeapDirectories());
+  private final SearchedEngine engine =
+      new SearchedEngine(IndexingRules.SOUND, new HeapDirectories());
   private final List<QueryCursor> cursors = new ArrayList<>();
 
   /** Leaves so many cursors on an overlay with one large document. */

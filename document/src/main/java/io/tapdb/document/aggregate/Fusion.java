@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
-import io.tapdb.document.QueryErrorCode;
-
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Fields;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
@@ -145,7 +144,10 @@ public record Fusion(
 
   /** The inputs that begin with a search. */
   public List<Pipeline> searches() {
-    return inputs.stream().map(FusionInput::pipeline).filter(input -> input.search() != null).toList();
+    return inputs.stream()
+        .map(FusionInput::pipeline)
+        .filter(input -> input.search() != null)
+        .toList();
   }
 
   /**

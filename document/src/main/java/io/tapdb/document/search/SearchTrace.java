@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.search;
 
-import java.util.ArrayList;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,9 +40,12 @@ public final class SearchTrace {
     return countsTerms;
   }
 
-  /** Notes which definition of the index answers. */
-  public void indexFound(int definitionVersion) {
+  /** Notes which definition of the index answers, and of how many documents it lacks a field. */
+  public void indexFound(int definitionVersion, long incompleteDocuments) {
     facts.put("indexFound", true).put("definitionVersion", definitionVersion);
+    if (incompleteDocuments > 0) {
+      facts.putCount("incompleteDocuments", incompleteDocuments);
+    }
   }
 
   public void indexMissing(String reason) {
@@ -53,7 +56,9 @@ public final class SearchTrace {
     facts.put("query", text);
   }
 
-  /** Notes a path that matches nothing, because the index lacks the type that its operator reads. */
+  /**
+   * Notes a path that matches nothing, because the index lacks the type that its operator reads.
+   */
   public void unindexedPath(String path) {
     if (unindexedPaths.size() < MAX_LISTED) {
       unindexedPaths.add(shortened(path));
@@ -62,7 +67,11 @@ public final class SearchTrace {
 
   public void term(String field, String term, int documents) {
     terms.add(
-        new DocWriter().put("field", shortened(field)).put("term", shortened(term)).put("documents", documents).build());
+        new DocWriter()
+            .put("field", shortened(field))
+            .put("term", shortened(term))
+            .put("documents", documents)
+            .build());
   }
 
   public void vectorSearch(String path, Doc way) {

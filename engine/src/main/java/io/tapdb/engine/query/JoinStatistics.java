@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import java.util.ArrayList;
-import io.tapdb.document.bson.Doc;
-import java.util.List;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.aggregate.Search;
-import io.tapdb.document.bson.Value;
-
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Stage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -55,7 +54,10 @@ final class JoinStatistics {
     Value argument = Value.of(search.argument());
     return searches.size() < MAX_SEARCHES
         && searches.stream()
-            .noneMatch(known -> known.collection.equals(collection) && argument.sameBytes(Value.of(known.argument)));
+            .noneMatch(
+                known ->
+                    known.collection.equals(collection)
+                        && argument.sameBytes(Value.of(known.argument)));
   }
 
   void searched(Namespace collection, Search search, Doc trace) {

@@ -66,6 +66,9 @@ final class JoinedViews {
     // it is kept until the aggregation ends
     context.operation().queryMemory().part("the view " + namespace).resize(context.cost().bytes());
     return new Source(
-        namespace, view.collection(), stages, view.stages().stream().anyMatch(Pipeline::mayBeRandom));
+        namespace,
+        view.collection(),
+        stages,
+        view.stages().stream().anyMatch(Pipeline::mayBeRandom));
   }
 }

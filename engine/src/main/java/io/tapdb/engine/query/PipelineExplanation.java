@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.document.aggregate.Fusion;
-
 import io.tapdb.document.Rows;
+import io.tapdb.document.aggregate.Fusion;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.aggregate.Stage;
@@ -56,7 +55,8 @@ final class PipelineExplanation {
     JoinStatistics searched = new JoinStatistics();
     sources.swapStatistics(searched);
     long start = clock.millis();
-    Rows hits = sources.search(request, pipeline, /* isOwn= */ true, /* explained= */ true).documents();
+    Rows hits =
+        sources.search(request, pipeline, /* isOwn= */ true, /* explained= */ true).documents();
     // a search for vectors does all its work before its first row
     long millis = clock.millis() - start;
     sources.swapStatistics(null);

@@ -200,7 +200,8 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
     refuseTextAndGeoMetadata(pipeline);
     SearchRows rows =
         new SearchRows(
-            new SearchRows.Setting(queries, searchIndexes, views, request, operation, statistics != null),
+            new SearchRows.Setting(
+                queries, searchIndexes, views, request, operation, statistics != null),
             pipeline.search(),
             openSearches::remove);
     openSearches.add(rows);

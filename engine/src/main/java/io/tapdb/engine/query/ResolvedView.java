@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.document.QueryErrorCode;
-import io.tapdb.document.aggregate.Search;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
+import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PipelineContext;
+import io.tapdb.document.aggregate.Search;
 import io.tapdb.document.aggregate.StageParser;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
-import io.tapdb.engine.searchindex.MissingIndexes;
-import io.tapdb.document.search.SearchTrace;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
@@ -19,12 +16,14 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.SearchTrace;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.request.FindRequest;
+import io.tapdb.engine.searchindex.MissingIndexes;
 import io.tapdb.engine.searchindex.OpenSearch;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.HistoryHold;
@@ -114,13 +113,17 @@ final class SearchRows implements Rows, SearchScope {
     if (entry != null) {
       index = setting.indexes().open(view.snapshot(), collection, entry, operation);
       if (trace != null) {
-        trace.indexFound(index.definitionVersion());
+        trace.indexFound(
+            index.definitionVersion(), index.read(state -> state.leftOut().documents()));
       }
       hits = index.read(state -> state.search(query, this));
     } else if (trace != null) {
       trace.indexMissing(MissingIndexes.reason(collection));
     } else {
-      setting.indexes().missing().searched(setting.request().namespace(), collection, query.index());
+      setting
+          .indexes()
+          .missing()
+          .searched(setting.request().namespace(), collection, query.index());
     }
     if ((collection != null && search.returnsMeta()) || search.isMetaRead()) {
       Doc found = hits == null ? query.metaWithoutIndex() : index.read(state -> hits.meta());
@@ -134,7 +137,9 @@ final class SearchRows implements Rows, SearchScope {
 
   /** Runs the query, and returns its {@link SearchTrace}. */
   Doc beginTraced(boolean countsTerms) {
-    trace = new SearchTrace(setting.request().namespace().toString(), search.query().index(), countsTerms);
+    trace =
+        new SearchTrace(
+            setting.request().namespace().toString(), search.query().index(), countsTerms);
     begin();
     Doc traced = trace.build();
     trace = null;

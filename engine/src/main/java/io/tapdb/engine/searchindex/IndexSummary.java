@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.search.SearchTrace;
 import java.util.List;
-import io.tapdb.document.Namespace;
 import java.util.Objects;
 import java.util.Optional;
-import io.tapdb.document.search.SearchTrace;
-import io.tapdb.document.bson.Value;
 
 /**
  * The state of one search index on this member.
@@ -71,6 +71,7 @@ public record IndexSummary(Namespace collection, List<VersionStatus> versions) {
         .put("diskBytes", diskBytes())
         .put("segments", serving().segments())
         .put("lagSeconds", lagSeconds())
+        .put("incompleteDocuments", serving().leftOut().documents())
         .build();
   }
 }

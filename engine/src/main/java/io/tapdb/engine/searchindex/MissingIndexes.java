@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import io.tapdb.document.Namespace;
+import io.tapdb.document.search.SearchTrace;
 import io.tapdb.engine.catalog.CollectionEntry;
 import java.util.HashSet;
 import java.util.List;
-import io.tapdb.document.Namespace;
-import io.tapdb.document.search.SearchTrace;
 import java.util.Set;
 
 /**
@@ -34,7 +34,8 @@ public final class MissingIndexes {
     if (collection == null) {
       return "the collection does not exist";
     }
-    List<String> names = collection.searchIndexes().stream().map(index -> "'" + index.name() + "'").toList();
+    List<String> names =
+        collection.searchIndexes().stream().map(index -> "'" + index.name() + "'").toList();
     if (names.isEmpty()) {
       return "the collection has no search indexes";
     }
@@ -48,7 +49,9 @@ public final class MissingIndexes {
     shared.counts().queriesWithoutIndex.increment();
     Name name = new Name(namespace, SearchTrace.shortened(index));
     if (isNews(name, shared.store().published().timestamp() >>> Integer.SIZE)) {
-      shared.events().happened(SearchEvents.Kind.MISSING, namespace, name.index(), reason(collection));
+      shared
+          .events()
+          .happened(SearchEvents.Kind.MISSING, namespace, name.index(), reason(collection));
     }
   }
 

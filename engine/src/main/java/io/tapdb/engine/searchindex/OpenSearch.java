@@ -16,7 +16,11 @@ import java.io.UncheckedIOException;
  */
 public final class OpenSearch implements AutoCloseable {
   /** Who is charged for the overlay. A request pays only for what it does not share. */
-  private enum Payer { REQUEST, NODE, CURSOR }
+  private enum Payer {
+    REQUEST,
+    NODE,
+    CURSOR
+  }
 
   private final LocalIndex index;
   private final Searchable state;

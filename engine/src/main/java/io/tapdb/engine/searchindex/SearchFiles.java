@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.document.Operation;
-import io.tapdb.document.search.text.SampleText;
-import io.tapdb.document.search.text.TextDefinition;
-
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
 import java.io.IOException;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -58,7 +57,9 @@ public interface SearchFiles {
    */
   IndexFiles index(String name, SearchDefinition definition);
 
-  /** What an index would hold of a text, and what a query would make of it; this touches no file. */
+  /**
+   * What an index would hold of a text, and what a query would make of it; this touches no file.
+   */
   default Doc analyze(TextDefinition definition, SampleText sample, Operation operation) {
     throw new TapdbException(ErrorCode.SEARCH_NOT_ENABLED, "this node cannot search");
   }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import io.tapdb.document.search.text.SampleText;
-import io.tapdb.document.search.text.TextDefinition;
-
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
@@ -11,6 +8,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.syntax.SearchSyntax;
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -103,7 +102,9 @@ public final class SearchIndexes implements AutoCloseable {
         : versions.getFirst().notBuilt();
   }
 
-  /** Has the whole overlay of a search accounted for, because a cursor keeps it beyond its request. */
+  /**
+   * Has the whole overlay of a search accounted for, because a cursor keeps it beyond its request.
+   */
   public void pin(OpenSearch search) {
     search.pin(pinned);
   }
@@ -118,7 +119,9 @@ public final class SearchIndexes implements AutoCloseable {
    * @throws TapdbException if the definition is wrong, or has no such field
    */
   public Doc analyze(Doc definition, SampleText sample, Operation operation) {
-    return shared.files().analyze((TextDefinition) check(SearchSyntax.TEXT_TYPE, definition), sample, operation);
+    return shared
+        .files()
+        .analyze((TextDefinition) check(SearchSyntax.TEXT_TYPE, definition), sample, operation);
   }
 
   /** See {@link SearchScope#derived}; the source is null if it does not exist. */
@@ -252,7 +255,10 @@ public final class SearchIndexes implements AutoCloseable {
 
   /** What writers, shared and pinned overlays, and synonyms take of the heap. */
   public long heapBytes() {
-    return indexer.writerBytes() + shared.counts().overlayBytes.get() + pinned.bytes() + derived.bytes();
+    return indexer.writerBytes()
+        + shared.counts().overlayBytes.get()
+        + pinned.bytes()
+        + derived.bytes();
   }
 
   /** See {@link SearchFiles#dictionaryBytes}. */

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
-import java.util.Comparator;
-
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.SearchIndexEntry;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,8 @@ public record SearchSummary(
     List<Failure> failed,
     Map<Namespace, Long> overloaded,
     List<IndexSummary> each) {
-  public static final SearchSummary NONE = new SearchSummary(0, 0, 0, 0, List.of(), Map.of(), List.of());
+  public static final SearchSummary NONE =
+      new SearchSummary(0, 0, 0, 0, List.of(), Map.of(), List.of());
 
   /** From this lag on, a collection that the indexer cannot keep up with counts as overloaded. */
   private static final long OVERLOAD_SECONDS = 60;

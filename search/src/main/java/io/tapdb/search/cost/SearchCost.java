@@ -2,7 +2,6 @@
 package io.tapdb.search.cost;
 
 import io.tapdb.document.Operation;
-
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.search.SearchScope;

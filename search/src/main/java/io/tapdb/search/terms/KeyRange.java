@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.terms;
 
-import java.util.function.Function;
-
 import java.io.IOException;
+import java.util.function.Function;
 import org.apache.lucene.index.FilteredTermsEnum;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
@@ -44,7 +43,12 @@ public final class KeyRange extends TermFamily {
 
   /** The range in Lucene's notation, given how to print a key, which is null at an open end. */
   public String describe(Function<BytesRef, String> key) {
-    return field + (withFrom ? ":[" : ":{") + key.apply(from) + " TO " + key.apply(to) + (withTo ? "]" : "}");
+    return field
+        + (withFrom ? ":[" : ":{")
+        + key.apply(from)
+        + " TO "
+        + key.apply(to)
+        + (withTo ? "]" : "}");
   }
 
   private boolean isBeyond(BytesRef term) {

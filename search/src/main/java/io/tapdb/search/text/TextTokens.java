@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.search.text.analysis.Analysis;
-import org.apache.lucene.analysis.Analyzer;
-import io.tapdb.search.text.analysis.Analyzers;
-import io.tapdb.search.text.analysis.AutocompleteGrams;
-import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
-import java.util.Comparator;
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.search.text.query.Fields;
-import java.io.IOException;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.text.Indexed;
-import io.tapdb.search.text.field.Keys;
 import io.tapdb.document.search.text.Level;
-import java.util.List;
-import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
-import io.tapdb.document.Operation;
-import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 import io.tapdb.document.search.text.SampleText;
 import io.tapdb.document.search.text.TextDefinition;
-import org.apache.lucene.analysis.TokenStream;
-import java.util.function.UnaryOperator;
+import io.tapdb.search.text.analysis.Analysis;
+import io.tapdb.search.text.analysis.Analyzers;
+import io.tapdb.search.text.analysis.AutocompleteGrams;
+import io.tapdb.search.text.field.Keys;
+import io.tapdb.search.text.query.Fields;
+import java.io.IOException;
 import java.io.UncheckedIOException;
-import io.tapdb.document.bson.Value;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
+import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
+import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 
 /** Shows the tokens that a field makes of a text: in a document, and in a query. */
 public final class TextTokens {
@@ -66,7 +66,9 @@ public final class TextTokens {
     }
     throw Fields.notIndexedAs(
         sample.path(),
-        sample.multi() == null ? String.join(" or ", types) : "string with the multi '" + sample.multi() + "'");
+        sample.multi() == null
+            ? String.join(" or ", types)
+            : "string with the multi '" + sample.multi() + "'");
   }
 
   /** Null if the path lacks that type. */
@@ -92,7 +94,9 @@ public final class TextTokens {
           .put("analyzer", grams.analyzer())
           .put("tokens", tokens(analyzers.grams(grams), UnaryOperator.identity()))
           .put("searchAnalyzer", grams.analyzer())
-          .put("searchTokens", tokens(analyzers.words(grams), word -> AutocompleteGrams.longest(word, grams)));
+          .put(
+              "searchTokens",
+              tokens(analyzers.words(grams), word -> AutocompleteGrams.longest(word, grams)));
     } else {
       String token = Keys.string(Keys.ofToken(text, (Indexed.Token) field)).string();
       List<Doc> only = List.of(token(token, 0, 0, text.length()));
@@ -110,7 +114,9 @@ public final class TextTokens {
     }
     reply
         .put("searchAnalyzer", string.searchAnalyzer())
-        .put("searchTokens", tokens(analyzers.named(string.searchAnalyzer()), UnaryOperator.identity()));
+        .put(
+            "searchTokens",
+            tokens(analyzers.named(string.searchAnalyzer()), UnaryOperator.identity()));
   }
 
   private Value tokens(Analysis analysis, UnaryOperator<String> spelling) {
@@ -133,7 +139,12 @@ public final class TextTokens {
           break;
         }
         position += step.getPositionIncrement();
-        tokens.add(token(spelling.apply(term.toString()), position, offset.startOffset(), offset.endOffset()));
+        tokens.add(
+            token(
+                spelling.apply(term.toString()),
+                position,
+                offset.startOffset(),
+                offset.endOffset()));
       }
       stream.end();
     } catch (IOException e) {
@@ -143,6 +154,11 @@ public final class TextTokens {
   }
 
   private static Doc token(String token, int position, int start, int end) {
-    return new DocWriter().put("token", token).put("position", position).put("start", start).put("end", end).build();
+    return new DocWriter()
+        .put("token", token)
+        .put("position", position)
+        .put("start", start)
+        .put("end", end)
+        .build();
   }
 }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.search.SearchTrace;
 import java.io.IOException;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tapdb.document.search.SearchTrace;
 import org.junit.jupiter.api.Test;
-import io.tapdb.document.bson.Value;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code explain} shows of each kind of operator. */
 class QueryTraceTest {
@@ -21,7 +22,8 @@ class QueryTraceTest {
       """;
 
   private static Doc trace(String request) throws IOException {
-    try (TextIndex index = new TextIndex(DEFINITION, "{t: 'green teas', e: [{s: 'bag'}]}", "{t: 'tea team'}")) {
+    try (TextIndex index =
+        new TextIndex(DEFINITION, "{t: 'green teas', e: [{s: 'bag'}]}", "{t: 'tea team'}")) {
       index.trace = new SearchTrace("test.c", "default", true);
       index.search(request).close();
       return index.trace.build();
@@ -29,7 +31,10 @@ class QueryTraceTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock =
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
           """
           text: {path: 't', query: 'The green teas'}              | string:t:green string:t:tea
           text: {path: 't', query: 'the'}                         | MatchNoDocs
@@ -62,7 +67,9 @@ class QueryTraceTest {
     assertThat(trace.get("terms").doc().documents())
         .map(term -> term.get("term").string() + " " + term.get("documents").int32())
         .containsExactly("bag 1", "black 0", "tea 2", "team 1");
-    assertThat(trace.get("unindexedPaths").doc().values()).map(Value::string).containsExactly("d", "k", "title");
+    assertThat(trace.get("unindexedPaths").doc().values())
+        .map(Value::string)
+        .containsExactly("d", "k", "title");
   }
 
   @Test

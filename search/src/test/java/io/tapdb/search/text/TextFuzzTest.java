@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.document.search.SearchTrace;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.TapdbException;
@@ -13,6 +11,7 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.search.Hits;
+import io.tapdb.document.search.SearchTrace;
 import io.tapdb.testkit.Seeds;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

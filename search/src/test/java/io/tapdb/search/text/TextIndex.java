@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import io.tapdb.document.search.SearchTrace;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.Operation;
@@ -13,6 +11,7 @@ import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.SearchTrace;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.TextRequest;
 import io.tapdb.search.cost.MeteredSearcher;

@@ -1,23 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.Json;
-import io.tapdb.document.Operation;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tapdb.document.search.text.SampleText;
-import org.junit.jupiter.api.Test;
-import io.tapdb.document.search.text.TextDefinition;
-import io.tapdb.document.bson.Value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tapdb.document.Operation;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.search.text.SampleText;
+import io.tapdb.document.search.text.TextDefinition;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tokens of a text under each type of field. */
 class TextTokensTest {
   private static final TextDefinition DEFINITION =
-      TextDefinition.parse(Json.parse(
+      TextDefinition.parse(
+          Json.parse(
               """
               {mappings: {dynamic: true, fields: {
                 t: [{type: 'autocomplete', minGrams: 2, maxGrams: 3},
@@ -29,15 +31,19 @@ class TextTokensTest {
               """));
 
   private static Doc analyze(String text, String path, String type, String multi) {
-    return TextTokens.of(DEFINITION, new SampleText(text, path, type, multi), Operation.UNSTOPPABLE);
+    return TextTokens.of(
+        DEFINITION, new SampleText(text, path, type, multi), Operation.UNSTOPPABLE);
   }
 
   private static String words(Value tokens) {
-    return tokens.doc().documents().stream().map(token -> token.get("token").string()).collect(Collectors.joining("/"));
+    return tokens.doc().documents().stream()
+        .map(token -> token.get("token").string())
+        .collect(Collectors.joining("/"));
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock =
+  @CsvSource(
+      textBlock =
           """
           t,     ,             ,      tea,           The/Teas
           t,     ,             whole, The Teas,      The Teas
@@ -47,7 +53,8 @@ class TextTokensTest {
           e.s,   ,             ,      tea,           tea
           x.y,   ,             ,      the/teas,      the/teas
           """)
-  void aFieldHasTokensForDocumentsAndForQueries(String path, String type, String multi, String indexed, String searched) {
+  void aFieldHasTokensForDocumentsAndForQueries(
+      String path, String type, String multi, String indexed, String searched) {
     Doc reply = analyze("The Teas", path, type, multi);
 
     assertThat(words(reply.get("tokens"))).isEqualTo(indexed);
@@ -57,7 +64,8 @@ class TextTokensTest {
   @Test
   void aStopWordKeepsItsPosition() {
     assertThat(analyze("The Teas", "t", null, null).get("tokens").doc().documents())
-        .containsExactly(Json.parse("{token: 'tea', position: 1, start: 4, end: 8}"));
+        .map(Doc::toString)
+        .containsExactly(Json.parse("{token: 'tea', position: 1, start: 4, end: 8}").toString());
   }
 
   @Test
@@ -70,7 +78,9 @@ class TextTokensTest {
 
   @Test
   void aFieldWithoutTextIsRefused() {
-    assertThatThrownBy(() -> analyze("1", "n", null, null)).hasMessageContaining("indexed as string or");
-    assertThatThrownBy(() -> analyze("1", "t", null, "other")).hasMessageContaining("multi 'other'");
+    assertThatThrownBy(() -> analyze("1", "n", null, null))
+        .hasMessageContaining("indexed as string or");
+    assertThatThrownBy(() -> analyze("1", "t", null, "other"))
+        .hasMessageContaining("multi 'other'");
   }
 }

@@ -46,7 +46,10 @@ public final class ConsoleApi {
           admin("node", "{serverStatus: 1, none: true, disk: 1, deployment: 1}", Excerpts::bounded),
           admin("processes", "{replSetProcesses: 1}", Excerpts::bounded),
           admin("sizes", "{collectionSizes: 1, contains: '', limit: 200}", Excerpts::bounded),
-          admin("search", "{serverStatus: 1, none: true, search: 1, searchIndexes: 1}", Excerpts::bounded),
+          admin(
+              "search",
+              "{serverStatus: 1, none: true, search: 1, searchIndexes: 1}",
+              Excerpts::bounded),
           admin("queries", "{indexAdvice: 1, limit: 50}", Excerpts::bounded),
           admin("events", "{getHistory: 'events', after: 0}", Excerpts::bounded),
           admin("links", "{replicationReport: 1}", Excerpts::linked),

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /**
- * The metrics that come from lists in {@code serverStatus}: durations, errors, jobs and search indexes. They go
- * past Micrometer, which has no histogram whose buckets somebody else has counted.
+ * The metrics that come from lists in {@code serverStatus}: durations, errors, jobs and search
+ * indexes. They go past Micrometer, which has no histogram whose buckets somebody else has counted.
  */
 final class ListedMetrics implements MultiCollector {
   private static final double MICROS_PER_SECOND = 1e6;
@@ -48,7 +48,8 @@ final class ListedMetrics implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(durations()).metricSnapshot(errors());
+    MetricSnapshots.Builder all =
+        MetricSnapshots.builder().metricSnapshot(durations()).metricSnapshot(errors());
     jobMetrics().forEach(all::metricSnapshot);
     SearchIndexMetrics.of(rows("searchIndexes.all")).forEach(all::metricSnapshot);
     return all.build();

@@ -88,7 +88,11 @@ final class MetricDefinitions {
             "search.lagSeconds",
             "how far the files of the slowest are behind the data"));
     into.add(MetricDefinition.counter("tapdb.search.queries", "search.queries", "searches"));
-    into.add(MetricDefinition.counter("tapdb.search.queries.without.index", "search.queriesWithoutIndex", "searches that named a missing index"));
+    into.add(
+        MetricDefinition.counter(
+            "tapdb.search.queries.without.index",
+            "search.queriesWithoutIndex",
+            "searches that named a missing index"));
     into.add(
         MetricDefinition.counter(
             "tapdb.search.queries.indexing",

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.metrics;
 
-import io.tapdb.document.bson.Doc;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import java.util.HashMap;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.tapdb.document.Printable;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.tapdb.document.bson.Numbers;
-import io.tapdb.document.Printable;
-import io.tapdb.document.bson.Value;
 
 /** The metrics of each search index. An index has no series for a figure that it lacks. */
 final class SearchIndexMetrics {
@@ -22,7 +22,10 @@ final class SearchIndexMetrics {
           gauge("disk_bytes", "diskBytes", "size of its files"),
           gauge("lag_seconds", "lagSeconds", "how far its files are behind the data"),
           gauge("recall", "recall", "share of the nearest vectors that its searches find"),
-          gauge("incomplete_documents", "incompleteDocuments", "documents of which it has left out a field"));
+          gauge(
+              "incomplete_documents",
+              "incompleteDocuments",
+              "documents of which it has left out a field"));
 
   private static final List<String> STATES = List.of("READY", "UPDATING", "BUILDING", "FAILING");
 
@@ -47,12 +50,14 @@ final class SearchIndexMetrics {
   }
 
   private static GaugeSnapshot snapshot(MetricDefinition metric, Map<Labels, Doc> indexes) {
-    GaugeSnapshot.Builder all = GaugeSnapshot.builder().name(metric.name()).help(metric.description());
+    GaugeSnapshot.Builder all =
+        GaugeSnapshot.builder().name(metric.name()).help(metric.description());
     indexes.forEach(
         (labels, row) -> {
           Value figure = row.get(metric.path());
           if (!figure.isMissing()) {
-            double value = figure.isString() ? STATES.indexOf(figure.string()) : Numbers.toDouble(figure);
+            double value =
+                figure.isString() ? STATES.indexOf(figure.string()) : Numbers.toDouble(figure);
             all.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build());
           }
         });

@@ -2,7 +2,6 @@
 package io.tapdb.search.text.analysis;
 
 import io.tapdb.document.Operation;
-
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.Operator;

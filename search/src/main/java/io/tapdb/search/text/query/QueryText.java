@@ -1,34 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
+import io.tapdb.document.search.text.Indexed;
+import io.tapdb.document.search.text.TextDefinition;
+import io.tapdb.search.terms.KeyRange;
+import io.tapdb.search.text.field.Keys;
+import io.tapdb.search.text.field.LuceneField;
+import io.tapdb.search.text.field.Scale;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Iterator;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.queries.function.FunctionScoreQuery;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BoostQuery;
-import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.search.ConstantScoreQuery;
-import org.apache.lucene.queries.function.FunctionScoreQuery;
-import java.io.IOException;
 import org.apache.lucene.search.IndexOrDocValuesQuery;
 import org.apache.lucene.search.IndexSortSortedNumericDocValuesRangeQuery;
-import io.tapdb.document.search.text.Indexed;
-import java.util.Iterator;
-import io.tapdb.search.text.field.Keys;
-import io.tapdb.search.text.field.LuceneField;
-import org.apache.lucene.util.NumericUtils;
 import org.apache.lucene.search.PointInSetQuery;
 import org.apache.lucene.search.PointRangeQuery;
 import org.apache.lucene.search.Query;
-import io.tapdb.search.text.field.Scale;
-import org.apache.lucene.index.Term;
 import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
-import io.tapdb.document.search.text.TextDefinition;
 import org.apache.lucene.search.join.ToChildBlockJoinQuery;
 import org.apache.lucene.search.join.ToParentBlockJoinQuery;
-
+import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.BytesRefIterator;
-import java.time.Instant;
-import io.tapdb.search.terms.KeyRange;
+import org.apache.lucene.util.NumericUtils;
 
 /**
  * Prints a query in Lucene's notation. Lucene itself would print numbers, dates and tokens as the
@@ -47,7 +46,8 @@ final class QueryText {
   static String of(Query query, TextDefinition definition) throws IOException {
     QueryText printer = new QueryText(definition);
     printer.print(query);
-    return field(printer.isFull() ? printer.text.substring(0, MAX_CHARS) + "..." : printer.text.toString());
+    return field(
+        printer.isFull() ? printer.text.substring(0, MAX_CHARS) + "..." : printer.text.toString());
   }
 
   /** The name of a {@link LuceneField}, with slashes between its parts. */
@@ -64,12 +64,16 @@ final class QueryText {
       case BooleanQuery group -> clauses(group);
       case BoostQuery boost -> enclose("(", boost.getQuery(), ")^" + boost.getBoost());
       case ConstantScoreQuery constant -> enclose("ConstantScore(", constant.getQuery(), ")");
-      case FunctionScoreQuery scored -> enclose("FunctionScore(", scored.getWrappedQuery(), ", " + scored.getSource() + ")");
+      case FunctionScoreQuery scored ->
+          enclose("FunctionScore(", scored.getWrappedQuery(), ", " + scored.getSource() + ")");
       case ToParentBlockJoinQuery join -> enclose("ToParent(", join.getChildQuery(), ")");
       case ToChildBlockJoinQuery join -> enclose("ToChild(", join.getParentQuery(), ")");
       case IndexOrDocValuesQuery either -> print(either.getIndexQuery());
       case IndexSortSortedNumericDocValuesRangeQuery sorted -> print(sorted.getFallbackQuery());
-      case TermQuery one -> text.append(one.getTerm().field()).append(':').append(value(one.getTerm().field(), one.getTerm().bytes()));
+      case TermQuery one ->
+          text.append(one.getTerm().field())
+              .append(':')
+              .append(value(one.getTerm().field(), one.getTerm().bytes()));
       case TermInSetQuery set -> values(set.getField(), set.getBytesRefIterator());
       case PointInSetQuery set -> {
         Iterator<byte[]> points = set.getPackedPoints().iterator();
@@ -117,10 +121,14 @@ final class QueryText {
     }
     String from = value(range.getField(), new BytesRef(range.getLowerPoint()));
     String to = value(range.getField(), new BytesRef(range.getUpperPoint()));
-    text.append(range.getField()).append(':').append(from.equals(to) ? from : "[" + from + " TO " + to + "]");
+    text.append(range.getField())
+        .append(':')
+        .append(from.equals(to) ? from : "[" + from + " TO " + to + "]");
   }
 
-  /** An open end of a range of keys is the one byte of {@link Keys#beforeKind} or its counterpart. */
+  /**
+   * An open end of a range of keys is the one byte of {@link Keys#beforeKind} or its counterpart.
+   */
   private String bound(String field, BytesRef key) {
     boolean ofKeys = LuceneField.parse(field).kind() == LuceneField.Kind.KEY;
     return key == null || key.length <= (ofKeys ? 1 : 0) ? "*" : value(field, key);
@@ -130,16 +138,20 @@ final class QueryText {
     LuceneField field = LuceneField.parse(name);
     return switch (field == null ? LuceneField.Kind.STRING : field.kind()) {
       case KEY -> Keys.string(bytes).toString();
-      case NUMBER, DATE -> number(field, NumericUtils.sortableBytesToLong(bytes.bytes, bytes.offset));
+      case NUMBER, DATE ->
+          number(field, NumericUtils.sortableBytesToLong(bytes.bytes, bytes.offset));
       default -> Term.toString(bytes);
     };
   }
 
   private String number(LuceneField field, long code) {
     if (field.kind() == LuceneField.Kind.DATE) {
-      return code == Long.MIN_VALUE || code == Long.MAX_VALUE ? "*" : Instant.ofEpochMilli(code).toString();
+      return code == Long.MIN_VALUE || code == Long.MAX_VALUE
+          ? "*"
+          : Instant.ofEpochMilli(code).toString();
     }
-    Indexed.Numeric type = definition.levels().get(field.level()).typeAt(field.path(), Indexed.Numeric.class);
+    Indexed.Numeric type =
+        definition.levels().get(field.level()).typeAt(field.path(), Indexed.Numeric.class);
     return type.whole() ? Long.toString(code) : Double.toString(Scale.DOUBLES.decode(code));
   }
 }

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.text.query;
 
-import org.apache.lucene.search.BooleanClause;
-import java.io.IOException;
-import org.apache.lucene.search.IndexSearcher;
+import io.tapdb.document.QueryMemory;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.search.SearchTrace;
 import io.tapdb.document.search.text.Indexed;
-import java.util.List;
-import io.tapdb.search.text.field.LuceneField;
 import io.tapdb.document.search.text.Mapping;
 import io.tapdb.document.search.text.Operator;
-import org.apache.lucene.search.Query;
-import io.tapdb.document.QueryMemory;
-import org.apache.lucene.search.QueryVisitor;
 import io.tapdb.document.search.text.SearchPath;
-import io.tapdb.document.search.SearchTrace;
+import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.search.text.field.LuceneField;
+import java.io.IOException;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.search.BooleanClause;
+import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.join.ToChildBlockJoinQuery;
 import org.apache.lucene.search.join.ToParentBlockJoinQuery;
-import java.util.TreeSet;
-import io.tapdb.document.bson.Value;
-import io.tapdb.document.search.text.ValueKind;
 
 /** Tells {@code explain} what has become of the operators of a search. */
 record QueryTracer(SearchTrace trace, Fields fields) {
@@ -36,8 +36,10 @@ record QueryTracer(SearchTrace trace, Fields fields) {
       case Operator.Phrase phrase -> ofWords(phrase.paths());
       case Operator.TermPattern pattern -> ofWords(pattern.paths());
       case Operator.QueryString text -> ofWords(List.of(SearchPath.of(text.defaultPath())));
-      case Operator.In in -> in.values().stream().findFirst().ifPresent(value -> ofValues(in.paths(), value));
-      case Operator.Range range -> ofValues(range.paths(), (range.lower() == null ? range.upper() : range.lower()).value());
+      case Operator.In in ->
+          in.values().stream().findFirst().ifPresent(value -> ofValues(in.paths(), value));
+      case Operator.Range range ->
+          ofValues(range.paths(), (range.lower() == null ? range.upper() : range.lower()).value());
       case Operator.Near near -> ofValues(near.paths(), near.origin());
       case Operator.Exists exists -> ofValues(List.of(SearchPath.of(exists.path())), Value.NULL);
       default -> {}
