@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -59,6 +60,39 @@ public interface BackupDisk {
   /** The same for a subdirectory whose names may be too many to keep. */
   default void list(String directory, ObjLongConsumer<String> each) throws IOException {
     list(directory).forEach(each::accept);
+  }
+
+  /**
+   * A file in a list.
+   *
+   * @param millis when it was written, by the clock of the store; 0 if that is unknown
+   * @param readable false if it is in an archive storage class
+   */
+  record Listed(String name, long bytes, long millis, boolean readable) {}
+
+  /** Lists a subdirectory with all that the store tells about its files. */
+  default void listAll(String directory, Consumer<Listed> each) throws IOException {
+    list(directory, (name, bytes) -> each.accept(new Listed(name, bytes, 0, true)));
+  }
+
+  /**
+   * The deleted files of a subdirectory that a bucket with versions still has; none if it does not
+   * tell.
+   *
+   * @param after only names that sort after this one are wanted
+   */
+  default List<String> hidden(String directory, String after) throws IOException {
+    return List.of();
+  }
+
+  /**
+   * Makes sure that another process can decrypt what this one writes. A data key that the store has
+   * lost is stored again; one that has taken its place is used from now on.
+   *
+   * @return true in the second case: what this process has written so far cannot be read
+   */
+  default boolean refreshKey() throws IOException {
+    return false;
   }
 
   /**
