@@ -105,6 +105,9 @@ test("a failed job and a missing backup reach the banner, and no command comes t
   assert.equal(said({ backups: { backups: {} } }).findings[0].text, "No backup is on record");
   assert.equal(said({ backups: { backups: { newestAgeSeconds: 100_000 } } }).tone, "warn");
   assert.equal(said({ backups: { backups: { newestAgeSeconds: 80_000 } } }).tone, "good");
+  const lost = (lossAgeSeconds) => said({ backups: { backups: { newestAgeSeconds: 1, lossAgeSeconds } } });
+  assert.equal(lost(60).findings[0].command, "tapdb restore --spans --dir DIR");
+  assert.equal(lost(100_000).tone, "good");
   const twice = said({}, [{ command: "a" }, { command: "a" }, { command: "b" }]);
   assert.deepEqual(
     twice.findings.map((each) => each.command),

@@ -204,8 +204,14 @@ backup:
   encryptionKeySecret: ""
   schedule: "30 2 * * *"
   timeZone: Etc/UTC
+  # Every moment of this last time stays, such as 14d or 36h. Without keepFor and keep: 7d and 7.
+  keepFor: ""
   # How many scheduled backups stay. Those that the follower has taken since the oldest stay too.
-  keep: 7
+  keep: 0
+  # Besides, the last backup of so many days, weeks and months stays.
+  keepDaily: 0
+  keepWeekly: 0
+  keepMonthly: 0
   # The alert fires when the newest one is older.
   maxAgeHours: 26
   # A backup or drill that has not ended by then is stopped, so that the next can start.

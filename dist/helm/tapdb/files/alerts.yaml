@@ -200,3 +200,10 @@ groups:
         annotations:
           summary: The stored oplog of {{ $labels.job }} ends {{ $value | humanizeDuration }} ago.
           description: Later writes cannot be restored. Read the output of tapdb backup --follow, and start it if it has ended.
+      - alert: TapDBBackupLost
+        # NaN, and so silent, until a tool has found a loss
+        expr: min by (namespace, job) (tapdb_backup_loss_age_seconds{job="tapdb"}) < 25 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: A backup of {{ $labels.job }}, or a part of its stored oplog, is lost.
+          description: tapdb restore --spans shows what is left. Find out what has deleted or archived the files.

@@ -10,7 +10,18 @@
 {{- $store := include "tapdb.store" (dict "top" . "name" "backup" "claim" $claim) | fromYaml }}
 {{- $login := list (include "tapdb.uri" .) "--username=tapdb-backup" }}
 {{- $take := concat (list "tapdb" "backup") $login $store.args }}
-{{- $keep := printf "--keep=%d" (int $backup.keep) }}
+{{- $keep := list }}
+{{- if $backup.keepFor }}
+{{- $keep = list (print "--keep-for=" $backup.keepFor) }}
+{{- else if not $backup.keep }}
+{{- /* the number keeps more than the time does under a weekly schedule */}}
+{{- $keep = list "--keep-for=7d" "--keep=7" }}
+{{- end }}
+{{- range $option, $count := dict "keep" $backup.keep "keep-daily" $backup.keepDaily "keep-weekly" $backup.keepWeekly "keep-monthly" $backup.keepMonthly }}
+{{- if $count }}
+{{- $keep = append $keep (printf "--%s=%d" $option (int $count)) }}
+{{- end }}
+{{- end }}
 {{- $job := dict "top" . "name" "backup" "passwords" (dict "TAPDB_PASSWORD" "backup-password") "needs" $store }}
 {{- /* only one machine can mount the claim */}}
 {{- $beside := and $follows (not $backup.url) "follow" }}
@@ -27,7 +38,7 @@ spec:
       backoffLimit: 3
       # or a pod that never starts would hold up all later backups
       activeDeadlineSeconds: {{ $deadline }}
-      template: {{- include "tapdb.jobPod" (merge (dict "command" (append $take $keep) "beside" $beside) $job) | nindent 8 }}
+      template: {{- include "tapdb.jobPod" (merge (dict "command" (concat $take $keep) "beside" $beside) $job) | nindent 8 }}
 {{- $phase := lookup "v1" "PersistentVolumeClaim" .Release.Namespace $claim | dig "status" "phase" "" }}
 {{- if $follows }}
 {{- $command := append $take "--follow" }}
@@ -51,7 +62,7 @@ spec:
       app.kubernetes.io/component: follow
   template: {{- toYaml $pod | nindent 4 }}
 {{- else if or .Release.IsInstall (and (not $backup.url) (ne $phase "Bound")) }}
-{{- $command := concat (list "sh" "-c" (.Files.Get "files/first-backup.sh") "first-backup") $login $store.args (list $keep) }}
+{{- $command := concat (list "sh" "-c" (.Files.Get "files/first-backup.sh") "first-backup") $login $store.args $keep }}
 {{- $pod := include "tapdb.jobPod" (merge (dict "command" $command) $job) }}
 ---
 # The first backup runs at once: many storage classes bind a claim only for a pod, and helm --wait waits for that.

@@ -195,6 +195,10 @@ class AlertsTest {
   }
 
   private void oldBackup() throws Exception {
+    client.admin(
+        client.primary(),
+        "{_backup: 1, restorable: {place: \"p\", spans: [], backupAsOf: 0, problems: 1}, lossAgeMillis: 0}");
+    alerts.await("TapDBBackupLost");
     // the last report of a follower
     client.admin(client.primary(), "{_backup: 1, stored: " + System.currentTimeMillis() + "}");
     alerts.awaitEnd("TapDBOplogBackupBehind");

@@ -100,6 +100,22 @@ class ChartTest {
         .containsOnly(image.replace("DIGEST", digest));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backup.keepMonthly=12 | --keep-for=7d, --keep=7, --keep-monthly=12
+          backup.keepFor=36h | --keep-for=36h
+          backup.keep=2 | --keep=2
+          """)
+  void keepsAWeekUnlessItIsGivenAnotherRule(String values, String options) throws Exception {
+    Manifest job = programs.render("tls.mode=disabled," + values).where("kind", "CronJob");
+    String command = job.text("spec/jobTemplate/spec/template/spec/containers/0/command");
+
+    assertThat(command.substring(command.indexOf("--keep"))).isEqualTo(options + "]");
+  }
+
   @Test
   void allObjectsAndPodsGetTheValuesOfACompany() throws Exception {
     String values = "tls.certManager.enabled=true,monitoring.enabled=true,restore.url=s3://old";

@@ -7,6 +7,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,8 +66,13 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
         reading.problems.add(unreadable.getMessage());
       }
     }
-    reading.followedLog(readable.isEmpty() ? OpTime.NULL : readable.getFirst().end().entry());
-    List<Long> reaches = reading.reaches(readable);
+    RootListing root = RootListing.of(directory.disk());
+    List<BackupManifest> continued =
+        readable.stream().filter(each -> !root.standsAlone(each.name())).toList();
+    reading.followedLog(continued.isEmpty() ? OpTime.NULL : continued.getFirst().end().entry());
+    List<Long> reaches =
+        new ArrayList<>(Collections.nCopies(readable.size() - continued.size(), 0L));
+    reaches.addAll(reading.reaches(continued));
     List<Checked> backups = new ArrayList<>();
     for (int i = 0; i < readable.size(); i++) {
       BackupManifest backup = readable.get(i);
@@ -99,7 +105,7 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
       List<LogSegment> segments = LogSegment.list(directory.disk());
       directory.disk().expect(segments);
       for (LogSegment segment : segments) {
-        boolean mayBegin = segment.first() || (segment.isWhole() && segment.reachesBackTo(oldest));
+        boolean mayBegin = segment.first() || segment.reachesBackTo(oldest);
         if (end != null && !mayBegin && !segment.follows(end)) {
           problems.add(segment.doesNotFollow(before, directory).getMessage());
         }

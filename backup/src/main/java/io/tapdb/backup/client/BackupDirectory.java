@@ -7,21 +7,19 @@ import io.tapdb.backup.source.ManifestFile;
 import io.tapdb.backup.source.StoredFile;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.store.DamagedFileException;
-import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.FileChecks;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -31,25 +29,15 @@ import java.util.regex.Pattern;
  * and none has an earlier moment than those before it. Confined to one thread.
  */
 public final class BackupDirectory {
-  private static final String SUFFIX = ".json";
   private static final String UNFINISHED = "UNFINISHED";
-  private static final String BACKUP = "\\d{4}-\\d\\d-\\d\\dT\\d{6}Z(?:-\\d{1,9})?";
-  private static final Pattern NAME = Pattern.compile(BACKUP + "\\.json");
-  private static final Pattern MARK = Pattern.compile(UNFINISHED + "(?:-" + BACKUP + ")?");
-  private static final Pattern DRAFT = Pattern.compile(BackupDisk.DRAFT + "[0-9a-f-]{36}");
-  private static final DateTimeFormatter NAMES =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final Pattern MARK =
+      Pattern.compile(UNFINISHED + "(?:-" + BackupNames.PATTERN + ")?");
 
-  /** By time, and within a second by number. */
-  private static final Comparator<String> OLDEST_FIRST =
-      Comparator.comparing((String name) -> name.substring(0, name.indexOf('Z')))
-          .thenComparingInt(String::length)
-          .thenComparing(Comparator.naturalOrder());
-
-  /** The names of a long oplog would not fit into the heap together. */
-  private static final int NAMES_AT_ONCE = 1000;
+  /** The field in the details of an error with the file of a backup that could not be read. */
+  private static final String FILE = "backupFile";
 
   private final BackupDisk disk;
+  private int keyChanges;
 
   public BackupDirectory(BackupDisk disk) {
     this.disk = disk;
@@ -59,12 +47,16 @@ public final class BackupDirectory {
     return disk;
   }
 
+  /** How its source refers to it. */
+  public String address() {
+    return disk.address();
+  }
+
   /** The names of the backups, oldest first. */
   public List<String> names() throws IOException {
     return disk.list("").keySet().stream()
-        .filter(file -> NAME.matcher(file).matches())
-        .map(file -> file.substring(0, file.length() - SUFFIX.length()))
-        .sorted(OLDEST_FIRST)
+        .flatMap(file -> BackupNames.ofManifest(file).stream())
+        .sorted(BackupNames.OLDEST_FIRST)
         .toList();
   }
 
@@ -74,14 +66,18 @@ public final class BackupDirectory {
    * @throws TapdbException if there is none of that name, or its description cannot be read
    */
   public BackupManifest description(String name) throws IOException {
-    String file = name + SUFFIX;
-    try (InputStream in = NAME.matcher(file).matches() ? disk.read(file) : null) {
+    String file = BackupNames.manifestOf(name);
+    try (InputStream in = BackupNames.ofManifest(file).isPresent() ? disk.read(file) : null) {
       if (in == null) {
         throw new TapdbException(
             ErrorCode.OPERATION_FAILED,
             disk.show("") + " has no backup '" + name + "'; it has " + names());
       }
-      return ManifestFile.read(name, in.readAllBytes(), disk.show(file));
+      try {
+        return ManifestFile.read(name, in.readAllBytes(), disk.show(file));
+      } catch (IOException failed) {
+        throw damageOrThrow(failed);
+      }
     }
   }
 
@@ -120,7 +116,7 @@ public final class BackupDirectory {
     for (String mark : marks()) {
       if (mark.equals(UNFINISHED)
           || names.isEmpty()
-          || OLDEST_FIRST.compare(mark.substring(UNFINISHED.length() + 1), names.getLast()) > 0) {
+          || BackupNames.isBefore(names.getLast(), mark.substring(UNFINISHED.length() + 1))) {
         return true;
       }
     }
@@ -132,13 +128,50 @@ public final class BackupDirectory {
   }
 
   /** The error for a directory without a backup. */
-  TapdbException nothingComplete() throws IOException {
+  public TapdbException nothingComplete() throws IOException {
     return new TapdbException(
         ErrorCode.OPERATION_FAILED,
         disk.show("")
             + (hasUnfinished()
                 ? " has no complete backup: one was begun and is not complete; run tapdb backup again"
                 : " has no backup: give the directory that tapdb backup --dir was given"));
+  }
+
+  /** Forbids or allows pruning, for every tool that uses the directory. */
+  public void hold(boolean wanted) throws IOException {
+    if (!wanted) {
+      disk.delete(RootListing.HOLD);
+    } else if (!RootListing.of(disk).held()) {
+      disk.create(RootListing.HOLD).close();
+    }
+  }
+
+  /** Takes the lock for adding and removing backups. */
+  Closeable lock() throws IOException {
+    Closeable lock = disk.lock(BackupDisk.BACKUP_LOCK);
+    if (lock == null) {
+      throw new TapdbException(
+          ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
+          "another backup into " + disk.show("") + " is in progress");
+    }
+    return lock;
+  }
+
+  /** See {@link BackupDisk#refreshKey}. */
+  void refreshKey() throws IOException {
+    keyChanges += disk.refreshKey() ? 1 : 0;
+  }
+
+  /** How often another data key has taken the place of the one in use. */
+  int keyChanges() {
+    return keyChanges;
+  }
+
+  /** The files that backups share, by their names in the subdirectory. */
+  Map<String, BackupDisk.Listed> files() throws IOException {
+    Map<String, BackupDisk.Listed> files = new HashMap<>();
+    disk.listAll(StoredFile.DIRECTORY, file -> files.put(file.name(), file));
+    return files;
   }
 
   /**
@@ -153,15 +186,7 @@ public final class BackupDirectory {
    * A free name for a backup of that time, which sorts after all others even if a clock is wrong.
    */
   String nameFor(long millis) throws IOException {
-    String name = NAMES.format(Instant.ofEpochMilli(millis));
-    List<String> names = names();
-    if (names.isEmpty() || OLDEST_FIRST.compare(name, names.getLast()) > 0) {
-      return name;
-    }
-    String last = names.getLast();
-    int end = last.indexOf('Z') + 1;
-    int number = end == last.length() ? 1 : Integer.parseInt(last.substring(end + 1));
-    return last.substring(0, end) + "-" + (number + 1);
+    return BackupNames.after(RootListing.of(disk).names(), millis);
   }
 
   /**
@@ -171,12 +196,26 @@ public final class BackupDirectory {
   void complete(BackupManifest description) throws IOException {
     disk.settle();
     requireUndisturbed(description);
+    requireReadable(description);
     publish(description);
     try {
       requireUndisturbed(description);
     } catch (IOException | TapdbException disturbed) {
-      disk.delete(description.name() + SUFFIX);
+      disk.delete(BackupNames.manifestOf(description.name()));
       throw disturbed;
+    }
+  }
+
+  /** A file may have been lost or archived while the others were fetched. */
+  private void requireReadable(BackupManifest description) throws IOException {
+    refreshKey();
+    Map<String, BackupDisk.Listed> files = files();
+    List<StoredFile> lacking = Inventory.lacking(description, files);
+    if (!lacking.isEmpty()) {
+      StoredFile file = lacking.getFirst();
+      throw new TapdbException(
+          ErrorCode.CHECKSUM_MISMATCH,
+          disk.show(file.path()) + " " + Inventory.defect(file, files).orElseThrow());
     }
   }
 
@@ -186,7 +225,7 @@ public final class BackupDirectory {
     }
     List<String> names = names();
     Set<String> present = disk.list(StoredFile.DIRECTORY).keySet();
-    if ((!names.isEmpty() && OLDEST_FIRST.compare(names.getLast(), description.name()) > 0)
+    if ((!names.isEmpty() && BackupNames.isBefore(description.name(), names.getLast()))
         || !description.files().stream().allMatch(file -> present.contains(file.storedName()))) {
       throw new TapdbException(
           ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
@@ -199,54 +238,13 @@ public final class BackupDirectory {
     byte[] bytes = ManifestFile.write(description);
     try (BackupDisk.Draft draft = disk.draft()) {
       draft.write(bytes, 0, bytes.length);
-      draft.finish(description.name() + SUFFIX);
+      draft.finish(BackupNames.manifestOf(description.name()));
     }
     disk.settle();
   }
 
-  /**
-   * Ends a backup that is published: drops old backups, and all files that no other backup needs;
-   * files that no backup has written stay.
-   *
-   * @return how many were dropped
-   */
-  int prune(KeepRule rule) throws IOException {
-    removeMarks();
-    List<LogSegment> log = rule.keepsAll() ? List.of() : LogSegment.all(disk);
-    List<String> dropped = rule.keepsAll() ? List.of() : outdated(rule, !log.isEmpty());
-    disk.deleteLocked(dropped.stream().map(name -> name + SUFFIX).toList());
-    List<BackupManifest> kept;
-    try {
-      kept = descriptions();
-    } catch (TapdbException unreadable) {
-      // which files that backup needs is unknown
-      return dropped.size();
-    }
-    Set<String> unused = new TreeSet<>(disk.list(StoredFile.DIRECTORY).keySet());
-    unused.removeIf(file -> !StoredFile.isStoredName(file) && !DRAFT.matcher(file).matches());
-    kept.forEach(each -> each.files().forEach(file -> unused.remove(file.storedName())));
-    disk.deleteLocked(unused.stream().map(file -> StoredFile.DIRECTORY + "/" + file).toList());
-    if (!kept.isEmpty()) {
-      dropLogBefore(kept.getFirst().end().entry(), log);
-    }
-    return dropped.size();
-  }
-
-  /** The backups that a rule does not keep. It does not see those that cannot be read. */
-  private List<String> outdated(KeepRule rule, boolean followed) throws IOException {
-    List<String> names = names();
-    List<KeepRule.Backup> backups = new ArrayList<>();
-    for (String name : names) {
-      readable(name)
-          .map(each -> new KeepRule.Backup(name, each.end().millis(), each.takenBy()))
-          .ifPresent(backups::add);
-    }
-    return backups.isEmpty()
-        ? List.of()
-        : names.subList(0, names.indexOf(rule.oldestKept(backups, followed).name()));
-  }
-
-  private void removeMarks() throws IOException {
+  /** Notes that no backup is in progress. */
+  void removeMarks() throws IOException {
     for (String mark : marks()) {
       try {
         disk.delete(mark);
@@ -257,19 +255,6 @@ public final class BackupDirectory {
         // those with a name do no harm
         return;
       }
-    }
-  }
-
-  private void dropLogBefore(OpTime needed, List<LogSegment> all) throws IOException {
-    int oldestKept =
-        LogSegment.needed(all).stream()
-            .filter(each -> each.reachesBackTo(needed))
-            .reduce((earlier, later) -> later)
-            .map(all::indexOf)
-            .orElse(0);
-    for (int from = 0; from < oldestKept; from += NAMES_AT_ONCE) {
-      List<LogSegment> some = all.subList(from, Math.min(from + NAMES_AT_ONCE, oldestKept));
-      disk.deleteLocked(some.stream().map(LogSegment::path).toList());
     }
   }
 
@@ -285,6 +270,35 @@ public final class BackupDirectory {
    * @throws TapdbException if it is missing or damaged, at the latest after its last piece
    */
   void read(StoredFile file, byte[] buffer, Pieces to) throws IOException {
+    try {
+      readVerified(file, buffer, to);
+    } catch (TapdbException damaged) {
+      throw new TapdbException(
+          damaged.code(), damaged.getMessage(), new DocWriter().put(FILE, file.path()).build());
+    }
+  }
+
+  /** The path of the file whose damage is the cause of an error of {@link #read}. */
+  static Optional<String> damagedFile(TapdbException error) {
+    boolean isDamage =
+        error.code() == ErrorCode.CHECKSUM_MISMATCH || error.code() == ErrorCode.OPERATION_FAILED;
+    return Optional.of(error.details().get(FILE))
+        .filter(file -> isDamage && file.isString())
+        .map(Value::string);
+  }
+
+  /**
+   * A file system that fails to read a file may read the others. An object store that fails is
+   * away.
+   */
+  TapdbException damageOrThrow(IOException failed) throws IOException {
+    if (!disk.appends()) {
+      throw failed;
+    }
+    return new TapdbException(ErrorCode.OPERATION_FAILED, String.valueOf(failed.getMessage()));
+  }
+
+  private void readVerified(StoredFile file, byte[] buffer, Pieces to) throws IOException {
     if (file.part().equals(StoredFile.LOG)) {
       // its batches are verified when they are decoded
       readAsFetched(file, buffer, to);
@@ -310,7 +324,11 @@ public final class BackupDirectory {
     try (InputStream in = open(file.path())) {
       int length;
       do {
-        length = in.readNBytes(buffer, 0, buffer.length);
+        try {
+          length = in.readNBytes(buffer, 0, buffer.length);
+        } catch (IOException failed) {
+          throw damageOrThrow(failed);
+        }
         to.take(sum.bytes(), buffer, length);
         sum.add(buffer, 0, length);
       } while (length == buffer.length);
@@ -328,8 +346,12 @@ public final class BackupDirectory {
   InputStream open(String path) throws IOException {
     InputStream in = disk.read(path);
     if (in == null) {
-      throw new TapdbException(ErrorCode.CHECKSUM_MISMATCH, disk.show(path) + " is missing");
+      throw missing(path);
     }
     return in;
+  }
+
+  TapdbException missing(String path) {
+    return new TapdbException(ErrorCode.CHECKSUM_MISMATCH, disk.show(path) + " is missing");
   }
 }

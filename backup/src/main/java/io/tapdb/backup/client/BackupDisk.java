@@ -70,7 +70,7 @@ public interface BackupDisk {
    */
   record Listed(String name, long bytes, long millis, boolean readable) {}
 
-  /** Lists a subdirectory with all that the store tells about its files. */
+  /** Lists a subdirectory with all that the store tells about its files; on any thread. */
   default void listAll(String directory, Consumer<Listed> each) throws IOException {
     list(directory, (name, bytes) -> each.accept(new Listed(name, bytes, 0, true)));
   }
@@ -157,4 +157,9 @@ public interface BackupDisk {
 
   /** How messages refer to a file, or to the directory if the name is empty. */
   String show(String name);
+
+  /** Tells the directory from others of its source. */
+  default String address() {
+    return show("");
+  }
 }

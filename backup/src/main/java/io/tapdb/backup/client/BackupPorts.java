@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
  *
  * @param peers the way to the source
  * @param loop runs all steps, one at a time; they write to the disk
- * @param workers only their timer is used
+ * @param workers have the timer, and list the oplog while the loop goes on storing it
  */
 public record BackupPorts(
     Peers peers,

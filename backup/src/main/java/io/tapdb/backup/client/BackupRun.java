@@ -79,6 +79,9 @@ public final class BackupRun {
     /** The backup goes on without the files of a search index. */
     default void searchIndexLeftOut(String problem) {}
 
+    /** Something in the directory is lost, or needs the operator for another reason. */
+    default void warned(String problem) {}
+
     /** An attempt has failed, and another follows. */
     default void retrying(String reason) {}
 
@@ -114,6 +117,10 @@ public final class BackupRun {
   private TakenBy taker = TakenBy.COMMAND;
   private boolean fullSpeed;
   private boolean published;
+
+  /** Tells the source what the directory can restore; null until that is known. */
+  private Doc spans;
+
   private int attempts;
   private Closeable lock;
   private SourceCalls calls;
@@ -147,7 +154,12 @@ public final class BackupRun {
 
   /** Has the run drop old backups at its end, by the {@link KeepRule} for that number. */
   public BackupRun keeping(int backups) {
-    keep = KeepRule.of(backups);
+    return keeping(KeepRule.of(backups));
+  }
+
+  /** Has the run prune the directory at its end. */
+  public BackupRun keeping(KeepRule rule) {
+    keep = rule;
     return this;
   }
 
@@ -185,12 +197,8 @@ public final class BackupRun {
   }
 
   private void begin() throws IOException {
-    lock = ports.directory().disk().lock(BackupDisk.BACKUP_LOCK);
-    if (lock == null) {
-      throw new TapdbException(
-          ErrorCode.CONFLICTING_OPERATION_IN_PROGRESS,
-          "another backup into " + ports.directory().disk().show("") + " is in progress");
-    }
+    lock = ports.directory().lock();
+    ports.directory().refreshKey();
     attempt();
   }
 
@@ -283,6 +291,15 @@ public final class BackupRun {
     }
 
     @Override
+    public void archived(int files) {
+      listener.warned(
+          ports.directory().disk().show(StoredFile.DIRECTORY)
+              + " has "
+              + files
+              + " of its objects in an archive storage class; those that this backup needs are sent again");
+    }
+
+    @Override
     public void damaged(DamagedFileException file) {
       leave(() -> {});
       newCalls();
@@ -316,7 +333,15 @@ public final class BackupRun {
   /** The backup is complete, whatever happens here. */
   private Totals prune() {
     try {
-      return new Totals(received, chunks, shared, ports.directory().prune(keep), "");
+      BackupDirectory directory = ports.directory();
+      directory.removeMarks();
+      PrunePlan plan = PrunePlan.of(directory, keep, ports.clock().millis());
+      plan.warnings().forEach(listener::warned);
+      long lossAge = plan.before().problems().isEmpty() ? -1 : 0;
+      spans = plan.before().report(directory.address(), lossAge);
+      Pruning.carryOut(plan, directory.disk());
+      spans = plan.after().report(directory.address(), lossAge);
+      return new Totals(received, chunks, shared, plan.dropped().size(), "");
     } catch (IOException refused) {
       return new Totals(received, chunks, shared, 0, String.valueOf(refused.getMessage()));
     }
@@ -394,8 +419,10 @@ public final class BackupRun {
     } else {
       Doc close = BackupRequests.close(opened.id());
       if (published && partial.isEmpty()) {
+        Runnable report =
+            spans == null ? then : () -> calls.tell(source, spans, CLOSE_MILLIS, then);
         calls.tell(
-            source, BackupRequests.complete(opened.id(), received), close, CLOSE_MILLIS, then);
+            source, BackupRequests.complete(opened.id(), received), close, CLOSE_MILLIS, report);
       } else {
         calls.tell(source, close, CLOSE_MILLIS, then);
       }

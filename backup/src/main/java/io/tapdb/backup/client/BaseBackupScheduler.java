@@ -38,6 +38,9 @@ final class BaseBackupScheduler {
     /** The source has made a backup ready, whose files are copied next. */
     void opened(BackupManifest backup);
 
+    /** A backup has ended, and the archiver goes on. */
+    void ended();
+
     /** A backup has failed and will not be retried. */
     void failed(TapdbException why);
   }
@@ -53,6 +56,9 @@ final class BaseBackupScheduler {
 
   /** Whether the backup in progress only shortens a restore. */
   private boolean dispensable;
+
+  /** Whether the {@link SpanWatch} has asked for it, and will ask again if it fails. */
+  private boolean watched;
 
   /** How much more can be stored before the oplog may have outgrown the newest backup. */
   private long bytesUntilRecount;
@@ -122,18 +128,35 @@ final class BaseBackupScheduler {
    * Counts the files of the oplog since the newest backup, and warns if there are too many in all.
    */
   void countFiles() throws IOException {
-    long newest = ports.directory().newestReadable().map(of -> of.end().millis()).orElse(0L);
+    Position newest =
+        ports
+            .directory()
+            .newestReadable()
+            .map(of -> new Position(of.end().entry(), of.end().millis()))
+            .orElse(Position.NONE);
     List<LogSegment> all = LogSegment.all(ports.directory().disk());
     if (all.size() / FILE_WARNING_FACTOR >= limits.maxFiles()) {
       listener.crowded(all.size());
     }
     filesUntilRecount =
-        limits.maxFiles() - all.stream().filter(each -> each.millis() > newest).count();
+        limits.maxFiles() - all.stream().filter(each -> each.namedEnd().isAfter(newest)).count();
   }
 
   /** Notes a gap in the oplog, after which a restore depends on the backup in progress. */
   void oplogLost() {
     dispensable = false;
+    watched = false;
+  }
+
+  boolean isRunning() {
+    return run != null;
+  }
+
+  /** Begins a backup whose failure does not end the archiver. */
+  void attempt() {
+    dispensable = true;
+    watched = true;
+    take();
   }
 
   /** Stops the backup in progress, and begins no other. */
@@ -191,6 +214,11 @@ final class BaseBackupScheduler {
     }
 
     @Override
+    public void warned(String problem) {
+      listener.warned(problem);
+    }
+
+    @Override
     public void retrying(String reason) {
       listener.retrying(reason);
     }
@@ -199,9 +227,11 @@ final class BaseBackupScheduler {
     public void done(BackupManifest backup, BackupRun.Totals totals) {
       run = null;
       dispensable = false;
+      watched = false;
       // forces a recount against the new backup
       bytesUntilRecount = 0;
       listener.done(backup, totals);
+      owner.ended();
       if (wantsBackup) {
         take();
       }
@@ -209,10 +239,14 @@ final class BaseBackupScheduler {
 
     @Override
     public void failed(TapdbException why) {
-      if (dispensable && why.code() == ErrorCode.DATA_CORRUPTION_DETECTED) {
-        // the last backup and the oplog since are all the more needed; the next file tries again
+      if ((dispensable && why.code() == ErrorCode.DATA_CORRUPTION_DETECTED)
+          || (watched && why.code() == ErrorCode.OPERATION_FAILED)
+          || why.code() == ErrorCode.CHECKSUM_MISMATCH) {
+        // the last backup and the oplog since are all the more needed; a later try follows
         run = null;
         dispensable = false;
+        watched = false;
+        owner.ended();
         listener.retrying(why.getMessage());
         return;
       }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -58,6 +59,9 @@ final class FileFetch implements Closeable {
 
     /** A file of the directory is damaged, and is fetched again. */
     void mending(String problem);
+
+    /** That many files of the directory are archived, and are not shared. */
+    void archived(int files);
 
     /** A file has arrived damaged; nothing more is fetched. */
     void damaged(DamagedFileException file);
@@ -144,7 +148,13 @@ final class FileFetch implements Closeable {
   void start(BackupManifest previous, Set<StoredFile> verified) throws IOException {
     sound = verified;
     disk.settle();
-    present.putAll(disk.list(StoredFile.DIRECTORY));
+    Collection<BackupDisk.Listed> listed = directory.files().values();
+    listed.stream()
+        .filter(BackupDisk.Listed::readable)
+        .forEach(file -> present.put(file.name(), file.bytes()));
+    if (present.size() < listed.size()) {
+      listener.archived(listed.size() - present.size());
+    }
     BackupManifest wanted = opened.description();
     Map<String, StoredFile> unchanged = new HashMap<>();
     if (previous != null && previous.source().store() == wanted.source().store()) {

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Decides which backups a directory keeps when a new one is complete.
+ * Decides which backups a directory keeps when it is pruned: those that its number or its {@link
+ * KeepTimes} ask for, and all if it has neither.
  *
  * <p>A number of backups stands for a time only if they come by a schedule. Those of a follower
  * come with the writes, and fastest after the very mistake that is to be undone. So only the
@@ -15,10 +16,10 @@ import java.util.List;
  * <p>A follower may be all there is, so it has to drop backups too. It counts at most one a day,
  * and keeps what a command would keep for as long as another command may come.
  *
- * @param count how many backups are counted; 0 keeps all
+ * @param count how many backups are counted; 0 if the rule has no number
  * @param dayMillis the length of a day, which only tests change
  */
-public record KeepRule(int count, long dayMillis) {
+public record KeepRule(int count, long dayMillis, KeepTimes times) {
   /** More than the pause of a monthly schedule. */
   private static final int PATIENCE_DAYS = 32;
 
@@ -26,20 +27,51 @@ public record KeepRule(int count, long dayMillis) {
    * What the rule knows of a backup.
    *
    * @param millis its moment, by the clock of its source
+   * @param logicalMillis the timestamp of its last entry, which never goes back
    */
-  record Backup(String name, long millis, TakenBy takenBy) {}
+  record Backup(String name, long millis, long logicalMillis, TakenBy takenBy) {
+    /** The timestamp corrects a clock that was behind, unless one that was ahead has spoilt it. */
+    long date(long now) {
+      return logicalMillis <= now ? Math.max(millis, logicalMillis) : millis;
+    }
+  }
+
+  /** A rule that has only a number. */
+  public KeepRule(int count, long dayMillis) {
+    this(count, dayMillis, KeepTimes.NONE);
+  }
 
   /** The rule of {@code --keep}. */
   public static KeepRule of(int count) {
     return new KeepRule(count, Duration.ofDays(1).toMillis());
   }
 
-  boolean keepsAll() {
-    return count == 0;
+  /** The same rule, which also keeps by those times. */
+  public KeepRule and(KeepTimes more) {
+    return new KeepRule(count, dayMillis, more);
+  }
+
+  /** Whether it has neither a number nor times. */
+  public boolean keepsAll() {
+    return count == 0 && !times.areGiven();
   }
 
   /**
-   * The oldest backup that stays. All after it stay too, and so does the oplog since.
+   * The backup from which on every backup and all of the oplog stay. Periods alone keep a day of
+   * it, or the backup after a large mistake would stand for its day and remove the one before.
+   */
+  Backup windowStart(List<Backup> backups, boolean followed, long toolMillis) {
+    int last = backups.size() - 1;
+    int byCount =
+        count == 0 && times.areGiven() ? last : backups.indexOf(oldestKept(backups, followed));
+    long window =
+        times.windowMillis() == 0 && count == 0 && followed ? dayMillis : times.windowMillis();
+    int byTime = window == 0 ? last : KeepTimes.windowStart(backups, window, toolMillis);
+    return backups.get(Math.min(byCount, byTime));
+  }
+
+  /**
+   * The oldest backup that the number keeps. All after it stay too, and so does the oplog since.
    *
    * @param backups oldest first, and ending with the new one
    * @param followed whether the directory has an oplog, so that any backup that does not say who

@@ -11,8 +11,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,24 +57,41 @@ record LogSegment(OpTime after, boolean first, OpTime last, long millis, long by
 
   /** All of them, oldest first; of those that begin at one entry, the longest first. */
   static List<LogSegment> all(BackupDisk disk) throws IOException {
-    List<LogSegment> all = new ArrayList<>();
-    disk.list(
+    return listing(disk).all();
+  }
+
+  /** {@link #all} of them, and those that are in an archive storage class. */
+  record Listing(List<LogSegment> all, Set<LogSegment> archived) {}
+
+  /** Lists them; on any thread. */
+  static Listing listing(BackupDisk disk) throws IOException {
+    Listing found = new Listing(new ArrayList<>(), new HashSet<>());
+    disk.listAll(
         DIRECTORY,
-        (file, bytes) -> {
-          Matcher name = NAME.matcher(file);
-          if (name.matches()) {
-            boolean whole = name.group(4) != null;
-            all.add(
-                new LogSegment(
-                    new OpTime(number(name, 1), number(name, 2)),
-                    name.group(3) != null,
-                    whole ? new OpTime(number(name, 4), number(name, 5)) : null,
-                    whole ? number(name, 6) : 0,
-                    bytes));
-          }
+        file -> {
+          Optional<LogSegment> segment = named(file.name(), file.bytes());
+          segment.ifPresent(found.all::add);
+          segment.filter(each -> !file.readable()).ifPresent(found.archived::add);
         });
-    all.sort(Comparator.comparing(LogSegment::after, BY_TIME).thenComparing(BY_END.reversed()));
-    return all;
+    found.all.sort(
+        Comparator.comparing(LogSegment::after, BY_TIME).thenComparing(BY_END.reversed()));
+    return found;
+  }
+
+  /** The file of that name in the subdirectory; empty if it is none of the oplog. */
+  static Optional<LogSegment> named(String file, long bytes) {
+    Matcher name = NAME.matcher(file);
+    if (!name.matches()) {
+      return Optional.empty();
+    }
+    boolean whole = name.group(4) != null;
+    return Optional.of(
+        new LogSegment(
+            new OpTime(number(name, 1), number(name, 2)),
+            name.group(3) != null,
+            whole ? new OpTime(number(name, 4), number(name, 5)) : null,
+            whole ? number(name, 6) : 0,
+            bytes));
   }
 
   private static long number(Matcher name, int group) {
@@ -99,10 +119,19 @@ record LogSegment(OpTime after, boolean first, OpTime last, long millis, long by
     return last != null;
   }
 
+  /** How far it reaches at least, by its name. */
+  Position namedEnd() {
+    return new Position(isWhole() ? last : after, millis);
+  }
+
   @Override
   public String path() {
+    return DIRECTORY + "/" + name();
+  }
+
+  String name() {
     String end = isWhole() ? "-" + text(last) + "-" + HexFormat.of().toHexDigits(millis) : "";
-    return DIRECTORY + "/" + text(after) + (first ? "-first" : "") + end + ".log";
+    return text(after) + (first ? "-first" : "") + end + ".log";
   }
 
   private static String text(OpTime entry) {

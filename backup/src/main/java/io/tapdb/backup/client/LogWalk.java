@@ -21,6 +21,11 @@ final class LogWalk {
   interface Visitor {
     /** Returns false if the walk ends before this entry. */
     boolean visit(OpTime opTime, byte[] entry) throws IOException;
+
+    /** No other entry follows up to that time. Returns false if the walk ends here. */
+    default boolean dated(long millis) {
+      return true;
+    }
   }
 
   private final BackupDirectory directory;
@@ -31,6 +36,9 @@ final class LogWalk {
   private long bytes;
   private int featureLevel;
   private boolean ended;
+
+  /** The file of the followed oplog that is being read, or null. */
+  private LogSegment reading;
 
   /** Whether the file that is being read is known to belong to the history of the backup. */
   private boolean joined;
@@ -84,7 +92,34 @@ final class LogWalk {
    * @throws TapdbException if a file is damaged or missing
    */
   void throughFollowed() throws IOException {
-    List<LogSegment> segments = LogSegment.list(directory.disk());
+    List<LogSegment> all = isOver() ? List.of() : LogSegment.all(directory.disk());
+    while (true) {
+      try {
+        through(LogSegment.needed(all));
+        return;
+      } catch (TapdbException damaged) {
+        if (damaged.code() != ErrorCode.CHECKSUM_MISMATCH
+            || !all.remove(reading)
+            || !replace(all, reading)) {
+          throw damaged;
+        }
+      }
+    }
+  }
+
+  /** Whether other files have the rest of one, as when two followers have stored it. */
+  private boolean replace(List<LogSegment> others, LogSegment file) {
+    Position reach = new Position(at, 0);
+    for (LogSegment each : others) {
+      if (each.reachesBackTo(reach.entry()) && each.namedEnd().isAfter(reach)) {
+        reach = each.namedEnd();
+      }
+    }
+    return file.isWhole() && !file.namedEnd().isAfter(reach);
+  }
+
+  private void through(List<LogSegment> segments) throws IOException {
+    reading = null;
     int start = 0;
     while (start + 1 < segments.size() && segments.get(start + 1).reachesBackTo(at)) {
       start++;
@@ -93,10 +128,12 @@ final class LogWalk {
     for (int i = start; i < segments.size() && !isOver(); i++) {
       LogSegment segment = segments.get(i);
       if (i == start ? segment.reachesBackTo(at) : segment.follows(at)) {
+        reading = segment;
         through(segment.path());
         if (segment.isWhole() && !isOver() && LogBatch.isLater(segment.last(), at)) {
           throw segment.isNotWhole(directory);
         }
+        reading = null;
       } else if (segment.first()) {
         return;
       } else if (i > 0) {
@@ -150,6 +187,7 @@ final class LogWalk {
     }
     if (joined) {
       millis = Math.max(millis, batch.millis());
+      ended = !visitor.dated(batch.millis());
     }
   }
 }

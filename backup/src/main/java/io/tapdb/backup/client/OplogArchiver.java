@@ -6,6 +6,7 @@ import io.tapdb.backup.source.BackupRequests;
 import io.tapdb.backup.source.LogBatch;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.PeerCalls;
@@ -15,8 +16,8 @@ import java.util.List;
 
 /**
  * Keeps fetching the committed entries of a source, so that any moment since a backup can be
- * restored. Its {@link BaseBackupScheduler} takes the backups that the oplog continues. Confined to
- * the loop.
+ * restored. Its {@link BaseBackupScheduler} takes the backups that the oplog continues, and its
+ * {@link SpanWatch} checks that they do. Confined to the loop.
  */
 public final class OplogArchiver {
   private static final long POLL_MILLIS = 200;
@@ -59,7 +60,12 @@ public final class OplogArchiver {
 
     /** The usual sizes. */
     public static Limits keeping(int keep) {
-      return new Limits(KeepRule.of(keep), 64L << 20, 256L << 20);
+      return keeping(KeepRule.of(keep));
+    }
+
+    /** The same with any rule. */
+    public static Limits keeping(KeepRule keep) {
+      return new Limits(keep, 64L << 20, 256L << 20);
     }
   }
 
@@ -76,6 +82,16 @@ public final class OplogArchiver {
 
     /** The oplog has so many files that the tools will soon lack the memory for their names. */
     default void crowded(int files) {}
+
+    /**
+     * The directory has been checked.
+     *
+     * @param restorable whether a backup leads to the oplog that is being stored
+     */
+    default void checked(Spans spans, boolean restorable) {}
+
+    /** A backup begins because the newest one, or the oplog since, cannot be restored. */
+    default void repairing() {}
   }
 
   private final BackupPorts ports;
@@ -84,6 +100,7 @@ public final class OplogArchiver {
   private final Limits limits;
   private final Listener listener;
   private final BaseBackupScheduler backups;
+  private final SpanWatch watch;
   private Closeable lock;
   private SourceCalls calls;
   private FollowedLog log;
@@ -98,6 +115,7 @@ public final class OplogArchiver {
   private boolean connected;
   private long movedNanos;
   private long storedMillis;
+  private long durableMillis;
 
   /** Where the last batch came from. */
   private HostPort sender;
@@ -105,6 +123,9 @@ public final class OplogArchiver {
   private boolean flushIsDue;
 
   private long reportedMillis;
+
+  /** The result of the last check, until a source has been told of it. */
+  private Doc unsentSpans;
 
   public OplogArchiver(BackupPorts ports, SourceAddress address, int keep, Listener listener) {
     this(ports, address, Limits.keeping(keep), listener);
@@ -117,6 +138,7 @@ public final class OplogArchiver {
     this.limits = limits;
     this.listener = listener;
     this.backups = new BaseBackupScheduler(ports, address, limits, listener, new BackupOwner());
+    this.watch = new SpanWatch(ports, limits, backups, listener, new WatchOwner());
   }
 
   /** Begins; on any thread. */
@@ -149,6 +171,7 @@ public final class OplogArchiver {
     movedNanos = ports.clock().nanos();
     BackupManifest newest = directory.newestReadable().orElse(null);
     List<LogSegment> segments = LogSegment.list(directory.disk());
+    watch.start();
     needed = segments.isEmpty() ? OpTime.NULL : segments.getLast().after();
     history = newest == null ? "" : newest.source().history();
     if (!directory.disk().appends()) {
@@ -186,6 +209,7 @@ public final class OplogArchiver {
         disk.appends()
             ? new AppendedLog(disk, after, first, limits.segmentBytes())
             : new GatheredLog(disk, after, first, limits.segmentBytes());
+    watch.beginsAfter(after);
     newCalls().run(this::connect);
   }
 
@@ -212,8 +236,9 @@ public final class OplogArchiver {
       listener.following(source);
     }
     LogBatch batch = entries.batch();
-    if (!batch.isEmpty() || batch.millis() >= storedMillis + IDLE_MILLIS) {
+    if (!batch.isEmpty() || batch.millis() >= storedMillis + IDLE_MILLIS || wentBack(batch)) {
       sender = source;
+      sendSpans();
       store(batch);
     }
     if (entries.more()) {
@@ -224,6 +249,11 @@ public final class OplogArchiver {
     } else {
       calls.later(POLL_MILLIS, () -> poll(source));
     }
+  }
+
+  /** A secondary does not date a batch without entries. */
+  private boolean wentBack(LogBatch batch) {
+    return batch.millis() > 0 && batch.millis() < storedMillis - Position.SKEW_MILLIS;
   }
 
   private void store(LogBatch batch) throws IOException {
@@ -256,18 +286,27 @@ public final class OplogArchiver {
   }
 
   private void reached() throws IOException {
-    listener.reached(log.at(), storedMillis);
-    report(sender, storedMillis);
+    durableMillis = storedMillis;
+    watch.stored(new Position(log.at(), durableMillis));
+    listener.reached(log.at(), durableMillis);
+    report(sender, durableMillis);
     if (!ports.directory().disk().appends()) {
       backups.fileWritten();
     }
   }
 
-  /** Tells the source up to when the oplog is durable, for the set's metrics. */
+  /** Tells the source up to when the oplog can be restored, for the set's metrics. */
   private void report(HostPort source, long millis) {
-    if (millis >= reportedMillis + REPORT_MILLIS) {
+    if (watch.isRestorable() && Math.abs(millis - reportedMillis) >= REPORT_MILLIS) {
       reportedMillis = millis;
       calls.tell(source, BackupRequests.stored(millis), SourceCalls.ANSWER_MILLIS, () -> {});
+    }
+  }
+
+  private void sendSpans() {
+    if (unsentSpans != null && sender != null && connected) {
+      calls.tell(sender, unsentSpans, SourceCalls.ANSWER_MILLIS, () -> {});
+      unsentSpans = null;
     }
   }
 
@@ -302,6 +341,7 @@ public final class OplogArchiver {
     needed = log.at();
     log.close();
     log = null;
+    watch.beginsAfter(null);
     listener.lost(needed);
     BackupManifest newest = ports.directory().newestReadable().orElse(null);
     if (newest != null && LogBatch.isLater(newest.end().entry(), needed)) {
@@ -333,8 +373,40 @@ public final class OplogArchiver {
     }
 
     @Override
+    public void ended() {
+      watch.check();
+    }
+
+    @Override
     public void failed(TapdbException why) {
       fail(why);
+    }
+  }
+
+  private final class WatchOwner implements SpanWatch.Owner {
+    @Override
+    public void endFile() throws IOException {
+      if (log != null && !log.holdsBack()) {
+        log.close();
+      }
+    }
+
+    /** Another source may have moved into a directory that was emptied. */
+    @Override
+    public void checked(Spans spans, Doc report) {
+      String theirs =
+          spans.newestSound().map(each -> each.backup().manifest().source().history()).orElse("");
+      if (!theirs.isEmpty() && !history.isEmpty() && !theirs.equals(history)) {
+        fail(
+            new TapdbException(
+                ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
+                "the backups in the directory are now of another set or node"
+                    + BackupRequests.OWN_DIRECTORY));
+        return;
+      }
+      unsentSpans = report;
+      sendSpans();
+      report(sender, durableMillis);
     }
   }
 
@@ -346,6 +418,7 @@ public final class OplogArchiver {
   private void end() {
     calls.end();
     backups.stop();
+    watch.stop();
     BackupRun.closeQuietly(log);
     BackupRun.closeQuietly(lock);
   }

@@ -24,6 +24,8 @@ public final class BackupRequests {
   public static final String CLOSE = "close";
   public static final String RECEIVED = "received";
   public static final String STORED = "stored";
+  public static final String RESTORABLE = "restorable";
+  public static final String LOSS_AGE = "lossAgeMillis";
   public static final String PART = "part";
   public static final String FILE = "file";
   public static final String OFFSET = "offset";
@@ -113,6 +115,11 @@ public final class BackupRequests {
   /** Says that all entries up to a time are durable. Version 0.7.0 refuses the field. */
   public static Doc stored(long millis) {
     return command().put(STORED, millis).build();
+  }
+
+  /** Says what a directory can restore. Version 0.8.0 refuses the fields. */
+  public static Doc restorable(Doc report, long lossAgeMillis) {
+    return command().put(RESTORABLE, report).put(LOSS_AGE, lossAgeMillis).build();
   }
 
   /** A reply with bytes and their checksum. */

@@ -3,6 +3,7 @@ package io.tapdb.backup.source;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.Engine;
@@ -18,6 +19,7 @@ import io.tapdb.replica.concern.LeadershipProof;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.history.ServedBackups;
+import io.tapdb.replica.history.SpanReport;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.periodic.PeriodicTask;
 import io.tapdb.replica.port.NodeClock;
@@ -355,6 +357,11 @@ public final class BackupSource {
   /** Notes that a follower has stored all entries up to a time. */
   public void followed(long millis) {
     served.followed(millis);
+  }
+
+  /** Notes what a tool has found its directory to restore. */
+  public void checked(Doc report, long lossAgeMillis) {
+    served.checked(SpanReport.read(report), lossAgeMillis);
   }
 
   /** Writes the section {@code backups} of {@code serverStatus}. */

@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.OpTimeField;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -108,6 +109,18 @@ public record LogBatch(
         header.getLong(),
         header.getInt(),
         ByteBuffer.wrap(entries));
+  }
+
+  /** The batch with which some bytes end; null if it is not all in them. */
+  public static LogBatch readLast(byte[] tail) throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(tail);
+    for (int at = tail.length - HEADER_BYTES; at >= 0; at--) {
+      if (bytes.getInt(at) == tail.length - at - HEADER_BYTES
+          && bytes.getInt(at + HEADER_CRC_AT) == FileSum.crc32c(tail, at, HEADER_CRC_AT)) {
+        return read(new ByteArrayInputStream(tail, at, tail.length - at), "the last batch");
+      }
+    }
+    return null;
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,7 +24,7 @@ class KeepRuleTest {
 
   private static Backup backup(String name) {
     long millis = Math.round(Double.parseDouble(name.substring(1)) * DAY);
-    return new Backup(name, millis, TAKERS.get(name.charAt(0)));
+    return new Backup(name, millis, millis, TAKERS.get(name.charAt(0)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -65,6 +66,21 @@ class KeepRuleTest {
     assertThat(KeepRule.of(keep).oldestKept(backups, followed).name()).as(what).isEqualTo(oldest);
   }
 
+  /** 1 January 1970 was a Thursday. */
+  @Test
+  void theLastBackupOfEachPeriodStays() {
+    List<Backup> backups =
+        Stream.of("c0 c5 c30 c31 c52 c53 c58 c59 c60.2 f60.7 c63".split(" ", -1))
+            .map(KeepRuleTest::backup)
+            .toList();
+    assertThat(new KeepTimes(0, 3, 0, 0).periodic(backups, 63 * DAY))
+        .containsOnlyKeys("c63", "f60.7", "c59");
+    assertThat(new KeepTimes(0, 0, 3, 0).periodic(backups, 63 * DAY))
+        .containsOnlyKeys("c63", "c59", "c52");
+    assertThat(new KeepTimes(0, 0, 0, 9).periodic(backups, 63 * DAY))
+        .containsOnlyKeys("c63", "c58", "c30", "c0");
+  }
+
   /** Half a year in which a follower takes a backup each day, and a dozen every other day. */
   @ParameterizedTest
   @CsvSource({"1, 0", "7, 0", "1, 1", "2, 1", "7, 1", "1, 7", "4, 7", "2, 31"})
@@ -76,7 +92,8 @@ class KeepRuleTest {
     for (long now = 0; now < 180 * DAY; now += HOUR) {
       boolean isCommanded = daysBetweenCommands > 0 && now % period == 0;
       if (isCommanded || now % DAY == 0 || (now / DAY % 2 == 1 && random.nextBoolean())) {
-        backups.add(new Backup("" + now, now, isCommanded ? TakenBy.COMMAND : TakenBy.FOLLOWER));
+        backups.add(
+            new Backup("" + now, now, now, isCommanded ? TakenBy.COMMAND : TakenBy.FOLLOWER));
         Backup oldest = KeepRule.of(keep).oldestKept(backups, true);
         backups.subList(0, backups.indexOf(oldest)).clear();
 

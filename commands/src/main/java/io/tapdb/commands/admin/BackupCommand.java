@@ -38,6 +38,8 @@ public final class BackupCommand extends Command {
           BackupRequests.CLOSE,
           BackupRequests.RECEIVED,
           BackupRequests.STORED,
+          BackupRequests.RESTORABLE,
+          BackupRequests.LOSS_AGE,
           BackupRequests.PART,
           BackupRequests.FILE,
           BackupRequests.OFFSET,
@@ -91,6 +93,12 @@ public final class BackupCommand extends Command {
     }
     if (arguments.has(BackupRequests.STORED)) {
       source.followed(arguments.count(BackupRequests.STORED, 0));
+      return new DocWriter();
+    }
+    if (arguments.has(BackupRequests.RESTORABLE)) {
+      source.checked(
+          arguments.requiredDocument(BackupRequests.RESTORABLE),
+          arguments.number(BackupRequests.LOSS_AGE, -1));
       return new DocWriter();
     }
     if (arguments.has(BackupRequests.VERIFY)) {

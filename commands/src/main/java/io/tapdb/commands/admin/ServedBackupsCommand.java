@@ -10,7 +10,7 @@ import io.tapdb.replica.history.ServedBackups;
 import io.tapdb.replica.identity.Action;
 import java.util.Set;
 
-/** Takes another member's list of served backups, or how far it knows the oplog to be stored. */
+/** Takes what another member knows of the set's backups. */
 public final class ServedBackupsCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("_servedBackups", "tells a member of the newest backups of its set; internal")
@@ -19,7 +19,7 @@ public final class ServedBackupsCommand extends Command {
           .runsOn(RunsOn.ANY_MEMBER)
           .withoutData()
           .build();
-  private static final Set<String> FIELDS = Set.of("runs", "oplogAsOf");
+  private static final Set<String> FIELDS = Set.of("runs", "oplogAsOf", "places");
 
   private final ServedBackups backups;
 
@@ -33,6 +33,8 @@ public final class ServedBackupsCommand extends Command {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     if (arguments.has("oplogAsOf")) {
       backups.mergeOplog(arguments.count("oplogAsOf", 0));
+    } else if (arguments.has("places")) {
+      backups.mergePlaces(arguments.documents("places"));
     } else {
       backups.merge(arguments.documents("runs"));
     }

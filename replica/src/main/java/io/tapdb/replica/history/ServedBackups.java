@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The newest complete backups that any member has served, and how far a follower has stored the
- * oplog. Each member has them in a file and sends them to the others, which keep the newest. They
- * are not in the oplog, since a backup must not change the set and needs no primary. Thread-safe.
+ * The newest complete backups that any member has served, how far a follower has stored the oplog,
+ * and what the tools have found to be restorable. Each member has them in a file and sends them to
+ * the others, which keep the newest. They are not in the oplog, since a backup must not change the
+ * set and needs no primary. Thread-safe.
  */
 public final class ServedBackups {
   /** The command by which members tell each other. */
@@ -25,6 +26,9 @@ public final class ServedBackups {
 
   /** The field with the time up to which the oplog is stored. Version 0.7.0 refuses it. */
   private static final String OPLOG_AS_OF = "oplogAsOf";
+
+  /** The field with the {@link BackupPlaces}. Version 0.8.0 refuses it. */
+  private static final String PLACES = "places";
 
   private static final int KEPT = 10;
   private static final long SHARE_MILLIS = 60_000;
@@ -85,6 +89,7 @@ public final class ServedBackups {
   /** The time up to which a follower has stored the oplog; 0 if none has. */
   private volatile long oplogAsOf;
 
+  private volatile BackupPlaces places = BackupPlaces.NONE;
   private boolean resumed;
   private boolean stored = true;
 
@@ -100,6 +105,9 @@ public final class ServedBackups {
     resumed = true;
     Doc noted = file.read();
     oplogAsOf = noted.has(OPLOG_AS_OF) ? Numbers.toLong(noted.get(OPLOG_AS_OF)) : 0;
+    if (noted.get(PLACES).isArray()) {
+      places = places.with(noted.get(PLACES).doc().documents(), ports.clock().millis());
+    }
     Value rows = noted.get("runs");
     if (rows.isArray()) {
       runs = rows.doc().documents().stream().map(Run::read).toList();
@@ -116,6 +124,29 @@ public final class ServedBackups {
   public void completed(long begunMillis, long asOfMillis, long bytes) {
     add(Stream.of(new Run(others.self(), begunMillis, ports.clock().millis(), asOfMillis, bytes)));
     share();
+  }
+
+  /**
+   * Notes what a tool has found in its directory.
+   *
+   * @param lossAgeMillis how long ago it has found something lost; negative if it has not
+   */
+  public synchronized void checked(SpanReport report, long lossAgeMillis) {
+    update(places.with(report, lossAgeMillis, ports.clock().millis()));
+    sharePlaces();
+  }
+
+  /** Takes those reports from another member. */
+  public synchronized void mergePlaces(List<Doc> rows) {
+    update(places.with(rows, ports.clock().millis()));
+  }
+
+  private void update(BackupPlaces next) {
+    if (!next.equals(places)) {
+      places = next;
+      stored = false;
+      keepUp();
+    }
   }
 
   /** Takes the list of another member. */
@@ -147,8 +178,9 @@ public final class ServedBackups {
   }
 
   private synchronized void add(Stream<Run> more) {
+    Comparator<Run> order = Comparator.comparing(this::isMisdated).thenComparing(Run.NEWEST_FIRST);
     List<Run> all =
-        Stream.concat(runs.stream(), more).distinct().sorted(Run.NEWEST_FIRST).limit(KEPT).toList();
+        Stream.concat(runs.stream(), more).distinct().sorted(order).limit(KEPT).toList();
     if (!all.equals(runs)) {
       runs = all;
       stored = false;
@@ -156,17 +188,25 @@ public final class ServedBackups {
     }
   }
 
+  private boolean isMisdated(Run run) {
+    return BackupPlaces.credible(run.asOf, ports.clock().millis()) == 0;
+  }
+
   /** Stores the list, and sends it again later, for members that are down or new. */
   private synchronized void keepUp() {
     if (resumed) {
-      stored = stored || file.write(withRuns(new DocWriter()).put(OPLOG_AS_OF, oplogAsOf).build());
+      DocWriter note = withRuns(new DocWriter()).put(OPLOG_AS_OF, oplogAsOf);
+      stored = stored || file.write(note.putDocs(PLACES, places.rows()).build());
       sharing.start();
     }
   }
 
   private synchronized void repeat() {
+    // this clock may have been ahead
+    oplogAsOf = Math.min(oplogAsOf, ports.clock().millis());
     share();
     shareOplog();
+    sharePlaces();
     keepUp();
   }
 
@@ -178,6 +218,12 @@ public final class ServedBackups {
   private void shareOplog() {
     if (oplogAsOf > 0) {
       send(new DocWriter().put(COMMAND, 1).put(OPLOG_AS_OF, oplogAsOf).build());
+    }
+  }
+
+  private void sharePlaces() {
+    if (!places.all().isEmpty()) {
+      send(new DocWriter().put(COMMAND, 1).putDocs(PLACES, places.rows()).build());
     }
   }
 
@@ -193,11 +239,24 @@ public final class ServedBackups {
 
   /** Writes its part of the section {@code backups} of {@code serverStatus}. */
   public void status(DocWriter into) {
-    if (!runs.isEmpty()) {
-      into.put("newestAgeSeconds", secondsSince(runs.getFirst().asOf));
-    }
+    BackupPlaces known = places;
+    runs.stream()
+        .filter(run -> !isMisdated(run))
+        .findFirst()
+        .map(run -> known.confirmed(run.asOf, run.ended, SpanReport::backupAsOf))
+        .filter(asOf -> asOf > 0)
+        .ifPresent(asOf -> into.put("newestAgeSeconds", secondsSince(asOf)));
     if (oplogAsOf > 0) {
-      into.put("oplogAgeSeconds", secondsSince(oplogAsOf));
+      long asOf = known.confirmed(oplogAsOf, oplogAsOf, SpanReport::endMillis);
+      into.put("oplogAgeSeconds", secondsSince(asOf > 0 ? asOf : oplogAsOf));
+    }
+    long loss = known.lossFound(ports.clock().millis());
+    if (loss > 0) {
+      into.put("lossAgeSeconds", secondsSince(loss));
+    }
+    if (!known.all().isEmpty()) {
+      into.put("restorableSeconds", known.best(SpanReport::windowMillis) / 1000);
+      into.putDocs(PLACES, known.rows());
     }
     withRuns(into);
   }

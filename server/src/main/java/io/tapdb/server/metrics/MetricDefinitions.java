@@ -38,6 +38,16 @@ final class MetricDefinitions {
             "time since the moment up to which tapdb backup --follow has stored the oplog"));
     all.add(
         MetricDefinition.gauge(
+            "tapdb.backup.restorable.seconds",
+            "backups.restorableSeconds",
+            "length of the newest span of time in which every moment can be restored"));
+    all.add(
+        MetricDefinition.gauge(
+            "tapdb.backup.loss.age.seconds",
+            "backups.lossAgeSeconds",
+            "time since tapdb backup last found a backup or a part of the oplog lost"));
+    all.add(
+        MetricDefinition.gauge(
             "tapdb.access.exposed",
             "accessControl.exposed",
             "1 if other machines can use this node without a login"));

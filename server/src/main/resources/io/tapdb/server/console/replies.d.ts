@@ -35,7 +35,15 @@ interface Replies {
     unreachable: { host: string }[];
   };
   cluster: { databases: { dbName: string; role: string }[]; originState?: string; replicas?: ReplicaReport[] };
-  backups: { backups: { newestAgeSeconds?: number; inProgress: number; runs: BackupRun[] } };
+  backups: {
+    backups: {
+      newestAgeSeconds?: number;
+      lossAgeSeconds?: number;
+      inProgress: number;
+      places?: BackupPlace[];
+      runs: BackupRun[];
+    };
+  };
   jobs: { rows: Job[] };
   jobRuns: { rows: { _id: string; runs?: JobRun[] }[] };
   now: {
@@ -56,6 +64,13 @@ type Increment = { run: number; last: number };
 type Column = (number | null)[];
 type Finding = { problem: string; text: string; command?: string };
 type SetEvent = { id: number; time: number; kind: string; member: string; term?: number; text: string; reason: string };
+type BackupPlace = {
+  place: string;
+  spans: { from: number; to: number }[];
+  problems: number;
+  held: boolean;
+  checked: number;
+};
 type BackupRun = { member: string; begun: number; ended: number; asOf: number; bytes: number };
 type JobRun = { begun: number; ended?: number; ok?: number; errmsg?: string };
 type Sizes = { name: string; count: number; size: number; storageSize: number; totalIndexSize: number };

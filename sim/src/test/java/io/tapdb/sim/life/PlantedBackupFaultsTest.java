@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.life;
 
-import io.tapdb.backup.client.BackupDirectory;
+import io.tapdb.backup.client.KeepRule;
 import io.tapdb.sim.life.model.Feature;
 import io.tapdb.sim.life.model.Guarantee;
 import io.tapdb.testkit.Mutant;
@@ -16,9 +16,9 @@ class PlantedBackupFaultsTest {
     MutantLives.with(Feature.OPLOG_ARCHIVE, Feature.RESTORES)
         .assertFound(
             Mutant.of(
-                BackupDirectory.class,
-                "names.indexOf(rule.oldestKept(backups, followed).name())",
-                "Math.max(0, names.size() - rule.count())"),
+                KeepRule.class,
+                "backups.indexOf(oldestKept(backups, followed))",
+                "count == 0 ? 0 : Math.max(0, backups.size() - count)"),
             Guarantee.RETENTION);
   }
 }

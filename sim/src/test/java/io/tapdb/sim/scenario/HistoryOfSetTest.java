@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -280,6 +281,32 @@ class HistoryOfSetTest {
   }
 
   @Test
+  void aLossIsKnownToAllAndMakesNoBackupLookFresh() throws IOException {
+    BackupTool tool = new BackupTool(set);
+    tool.follow(OplogArchiver.Limits.keeping(0));
+    tool.catchUp();
+    assertThat(backups(set.primary()).has("lossAgeSeconds")).isFalse();
+    tool.slow = request -> request.has("open");
+    tool.disk.delete(tool.done.getFirst().name() + ".json");
+    tool.advance(20_000);
+    assertOplogAges(14, 21);
+    set.members().forEach(TestMember::kill);
+    set.members().forEach(HistoryOfSetTest::restart);
+    for (TestMember member : set.members()) {
+      assertThat(backups(member).get("lossAgeSeconds").int64()).isLessThan(20);
+      assertThat(backups(member).get("restorableSeconds").int64()).isZero();
+      assertThat(backups(member).has("newestAgeSeconds")).isFalse();
+    }
+  }
+
+  @Test
+  void aBackupFromTheFutureDoesNotHideThatNoneFollows() {
+    String run = "{member: 'h', begun: 1, ended: 2, asOf: 4000000000000, bytes: 3}";
+    set.primary().ok("admin", "{_servedBackups: 1, runs: [" + run + "]}");
+    assertThat(backups(set.primary()).has("newestAgeSeconds")).isFalse();
+  }
+
+  @Test
   void aSourceThatKnowsNoReportIsStillFollowed() {
     BackupTool tool = new BackupTool(set);
     tool.changed =
@@ -299,7 +326,7 @@ class HistoryOfSetTest {
     BackupTool tool = new BackupTool(set);
     tool.changed =
         request ->
-            request.has("received")
+            request.has("received") || request.has("restorable")
                 ? new DocWriter().copyAll(request).put("unknown", 1).build()
                 : request;
     tool.backup();

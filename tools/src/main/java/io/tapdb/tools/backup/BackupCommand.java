@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.backup;
 
+import io.tapdb.backup.client.KeepRule;
 import io.tapdb.backupstore.cipher.EncryptionKey;
 import io.tapdb.document.bson.Doc;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -59,13 +61,7 @@ public final class BackupCommand implements Callable<Integer> {
       description = "how often --follow stores an object, in S3 or with a key (default: 10)")
   private Integer interval;
 
-  @Option(
-      names = "--keep",
-      paramLabel = "N",
-      description =
-          "keeps the newest N backups, and all since the oldest of them. Those that --follow takes do not"
-              + " count; a follower itself also keeps N days (default: all)")
-  private Integer keep;
+  @Mixin private KeepOptions keeping;
 
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
   private boolean noProgress;
@@ -90,7 +86,8 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    refuseIf(keep != null && keep < 1, "--keep must be at least 1, not " + keep);
+    KeepRule keep = keeping.rule();
+    Optional<String> action = keeping.action();
     refuseIf(fullSpeed && follow, "--full-speed does not go with --follow");
     refuseIf(interval != null && !follow, "--follow-interval needs --follow");
     refuseIf(
@@ -98,19 +95,26 @@ public final class BackupCommand implements Callable<Integer> {
         "--follow-interval must be from 1 to " + MAX_INTERVAL + " seconds, not " + interval);
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
     Place place = dir.with(key);
+    if (action.isPresent()) {
+      refuseIf(
+          remote.isGiven() || follow || fullSpeed || newKey != null || parts.areGiven(),
+          action.get() + " takes no backup, so give neither a URI nor the options of one");
+      keeping.act(place, terminal);
+      return 0;
+    }
     if (newKey != null) {
       changeKey(place, terminal);
       return 0;
     }
     TakeBackup taking =
         new TakeBackup(place, terminal)
-            .keeping(keep == null ? 0 : keep)
+            .keeping(keep)
             .atFullSpeed(fullSpeed)
             .withSearchFiles(!noSearchFiles);
     if (parts.areGiven()) {
       refuseIf(follow, "only a whole backup can --follow");
       refuseIf(
-          parts.areDefinitions() && (parts.filter() || keep != null),
+          parts.areDefinitions() && (parts.filter() || !keep.keepsAll()),
           "--definitions takes no choice but --ns");
       new PartialBackup(parts, place, terminal).run(remote, taking);
       return 0;
@@ -128,7 +132,7 @@ public final class BackupCommand implements Callable<Integer> {
   private void changeKey(Place place, Terminal terminal) throws IOException {
     refuseIf(key == null, "--new-encryption-key-file needs the old key in --encryption-key-file");
     refuseIf(
-        remote.isGiven() || follow || fullSpeed || keep != null || parts.areGiven(),
+        remote.isGiven() || follow || fullSpeed || !keeping.rule().keepsAll() || parts.areGiven(),
         "--new-encryption-key-file takes no backup, so give only --dir and the two keys");
     place.changeKey(newKey, terminal);
   }

@@ -3,8 +3,12 @@ package io.tapdb.tools.backup;
 
 import io.tapdb.backup.client.BackupCheck;
 import io.tapdb.backup.client.BackupDirectory;
+import io.tapdb.backup.client.Deletions;
+import io.tapdb.backup.client.Spans;
 import io.tapdb.backup.source.BackupManifest;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -31,19 +35,21 @@ record Checking(BackupDirectory directory, boolean isLocal, Terminal terminal) {
     if (directory.hasUnfinished()) {
       terminal.say("A later backup was begun and is not complete");
     }
-    check.problems().forEach(terminal::warn);
+    List<String> problems = new ArrayList<>(check.problems());
+    problems.addAll(Deletions.find(directory, Spans.of(directory)));
+    problems.forEach(terminal::warn);
     terminal.say(
         "Checked "
             + HumanReadable.bytes(read.get())
             + " in "
             + HumanReadable.seconds(System.nanoTime() - begun)
             + ": "
-            + (check.problems().isEmpty()
+            + (problems.isEmpty()
                 ? "no damage"
-                : HumanReadable.count(check.problems().size(), "problem")
+                : HumanReadable.count(problems.size(), "problem")
                     + (isLocal ? ". The" : ". Delete the damaged objects in files/; then the")
                     + " next backup fetches again what the source still has"));
-    return check.problems().isEmpty();
+    return problems.isEmpty();
   }
 
   private static String line(BackupCheck.Checked checked) {

@@ -223,6 +223,11 @@ public final class DirectoryDisk implements BackupDisk {
     return directory.resolve(name).toString();
   }
 
+  @Override
+  public String address() {
+    return directory.toAbsolutePath().normalize().toString();
+  }
+
   /** For a buffer, which reads only arrays. */
   private static final class Reading extends FilterInputStream {
     private final Path file;

@@ -3,6 +3,7 @@ package io.tapdb.tools.backup;
 
 import io.tapdb.backup.client.Restoration;
 import io.tapdb.backup.client.RestorePlan;
+import io.tapdb.backup.client.RestorePlanner;
 import io.tapdb.backup.source.RecordedCollections;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.Census;
@@ -23,23 +24,28 @@ import java.util.Map;
  * all.
  */
 final class Drill {
-  /** Chooses the moment. That reads the followed oplog, so it is a part of a restore's time. */
-  interface Planning {
-    Restoring plan() throws IOException;
-  }
 
   private final Terminal terminal;
-  private final DrillReport report = new DrillReport();
+  private DrillReport report = new DrillReport();
 
   private Drill(Terminal terminal) {
     this.terminal = terminal;
   }
 
   /** Runs a drill below a directory; whatever stops it is a problem in the report. */
-  static DrillReport run(Planning planning, Path parent, Terminal terminal) {
+  static DrillReport run(IntoSet.Planner planner, Place dir, Path parent, Terminal terminal) {
     Drill drill = new Drill(terminal);
     try {
-      drill.run(planning, parent);
+      // planning reads the followed oplog, so it is a part of a restore's time
+      long begun = System.nanoTime();
+      RestorePlanner opened = planner.open();
+      opened.run(
+          plan -> {
+            RestoreAttempts.staleness(plan)
+                .filter(line -> opened.wantsNewest())
+                .ifPresent(terminal::warn);
+            drill.run(new Restoring(dir, plan, terminal), parent, begun);
+          });
     } catch (IOException | TapdbException | DamagedDataException failed) {
       drill.report.failed(DirectoryDisk.explain(failed));
     } catch (UncheckedIOException failed) {
@@ -48,9 +54,8 @@ final class Drill {
     return drill.report;
   }
 
-  private void run(Planning planning, Path parent) throws IOException {
-    long begun = System.nanoTime();
-    Restoring restoring = planning.plan();
+  private void run(Restoring restoring, Path parent, long begun) throws IOException {
+    report = new DrillReport();
     RestorePlan plan = restoring.plan();
     report.planned(plan);
     try (DrillDirectory directory = DrillDirectory.in(parent, plan.backup().bytes())) {

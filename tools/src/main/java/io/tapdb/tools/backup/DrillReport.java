@@ -21,6 +21,8 @@ final class DrillReport {
   void planned(RestorePlan plan) {
     fields.put("backup", plan.backup().name()).put("asOf", HumanReadable.time(plan.millis()));
     fields.put("backupBytes", plan.backup().bytes()).put("oplogBytes", plan.followedBytes());
+    problems.addAll(plan.passedOver());
+    warnings.addAll(plan.doubts());
   }
 
   void compared(RecordedCollections.Comparison comparison) {

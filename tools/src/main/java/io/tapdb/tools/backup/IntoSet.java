@@ -2,6 +2,7 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.backup.client.RestorePlan;
+import io.tapdb.backup.client.RestorePlanner;
 import io.tapdb.backup.source.BackupManifest;
 import io.tapdb.backupstore.disk.ObjectBackups.Use;
 import io.tapdb.document.ErrorCode;
@@ -61,9 +62,9 @@ final class IntoSet {
   @Option(names = "--dry-run", description = "with --definitions: only shows what would change")
   private boolean dryRun;
 
-  /** Finds the moment of the backup directory to restore. */
+  /** Opens the backup directory for the moment to restore. */
   interface Planner {
-    RestorePlan plan() throws IOException;
+    RestorePlanner open() throws IOException;
   }
 
   /**
@@ -183,9 +184,19 @@ final class IntoSet {
   private static void fromBackup(
       Common common, Endpoint target, RestoreOptions restoreOptions, Terminal terminal)
       throws IOException {
-    RestorePlan plan = common.planner().plan();
+    RestoreAttempts attempts = new RestoreAttempts(common.planner().open(), terminal);
     // waking a large backup takes a while, so a wrong address or password should show first
     var unused = target.admin("ping");
+    attempts.asking(target).run(plan -> fromPlan(plan, common, target, restoreOptions, terminal));
+  }
+
+  private static void fromPlan(
+      RestorePlan plan,
+      Common common,
+      Endpoint target,
+      RestoreOptions restoreOptions,
+      Terminal terminal)
+      throws IOException {
     Value partial = plan.backup().details().get(BackupManifest.PARTIAL);
     if (!partial.isMissing()) {
       terminal.say("The backup is a partial one: " + Json.write(partial));

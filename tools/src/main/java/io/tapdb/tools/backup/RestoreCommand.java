@@ -2,7 +2,7 @@
 package io.tapdb.tools.backup;
 
 import io.tapdb.backup.client.BackupDirectory;
-import io.tapdb.backup.client.RestorePlan;
+import io.tapdb.backup.client.RestorePlanner;
 import io.tapdb.backupstore.cipher.EncryptionKey;
 import io.tapdb.backupstore.disk.ObjectBackups.Use;
 import io.tapdb.document.bson.Json;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 public final class RestoreCommand implements Callable<Integer> {
   private static final String NOT_FOR_DUMPS =
-      "--dbpath --until --backup --from --query --fields --timezone --definitions --dry-run --drill";
+      "--dbpath --until --backup --from --query --fields --timezone --definitions --dry-run --drill --spans";
 
   @Spec private CommandSpec spec;
 
@@ -71,7 +71,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--backup",
       paramLabel = "NAME",
-      description = "restores this backup as of its own moment; --check lists the names")
+      description =
+          "restores this backup as of its own moment, or with --until from there on; --check lists the names")
   private String backup;
 
   @Option(
@@ -91,6 +92,11 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean noExpiry;
 
   @Option(
+      names = "--spans",
+      description = "lists the spans of time that can be restored, without reading all files")
+  private boolean spans;
+
+  @Option(
       names = "--check",
       description =
           "reads all files of the backup directory and lists what it covers; changes nothing")
@@ -105,7 +111,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--json",
-      description = "with --drill: prints only the result, as one line of JSON")
+      description = "with --drill or --spans: prints only the result, as one line of JSON")
   private boolean json;
 
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
@@ -144,13 +150,16 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
-    refuseIf(until != null && backup != null, "--until and --backup exclude each other");
-    refuseIf(json && !drill, "--json goes only with --drill");
+    refuseIf(json && !drill && !spans, "--json goes only with --drill or --spans");
     dir = dir == null ? null : dir.with(key);
-    IntoSet.Common common = new IntoSet.Common(remote, dir, this::plan, drop, noExpiry);
+    IntoSet.Common common = new IntoSet.Common(remote, dir, this::planner, drop, noExpiry);
     if (intoSet.isDump(dir)) {
       fromDump(common, terminal);
       return 0;
+    }
+    if (spans) {
+      allowOnly("--spans", "--dir", "--json", "--no-progress");
+      return SpanListing.print(directory(), json, terminal) ? 0 : 1;
     }
     if (drill) {
       return drill(terminal) ? 0 : 1;
@@ -173,8 +182,9 @@ public final class RestoreCommand implements Callable<Integer> {
         "--read-only",
         "--no-expiry",
         "--no-progress");
-    new Restoring(dir, plan(), terminal)
-        .into(dbpath, new Restoring.Choices(drop, readOnly, noExpiry));
+    Restoring.Choices choices = new Restoring.Choices(drop, readOnly, noExpiry);
+    new RestoreAttempts(planner(), terminal)
+        .run(plan -> new Restoring(dir, plan, terminal).into(dbpath, choices));
     return 0;
   }
 
@@ -183,7 +193,7 @@ public final class RestoreCommand implements Callable<Integer> {
     Terminal steps =
         json ? new Terminal(new PrintWriter(Writer.nullWriter()), terminal.err(), false) : terminal;
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    DrillReport report = Drill.run(() -> new Restoring(dir, plan(), steps), temporary, steps);
+    DrillReport report = Drill.run(this::planner, dir, temporary, steps);
     if (json) {
       terminal.out().println(Json.write(report.toDoc()));
       terminal.out().flush();
@@ -220,13 +230,11 @@ public final class RestoreCommand implements Callable<Integer> {
     return dir.open(Use.READ, Terminal.of(spec.commandLine(), noProgress)::warn);
   }
 
-  private RestorePlan plan() throws IOException {
-    if (backup != null) {
-      return RestorePlan.of(directory(), backup.replaceFirst("\\.json$", ""));
-    }
-    return until == null
-        ? RestorePlan.newest(directory())
-        : RestorePlan.until(directory(), until.toEpochMilli());
+  private RestorePlanner planner() throws IOException {
+    return new RestorePlanner(
+        directory(),
+        backup == null ? null : backup.replaceFirst("\\.json$", ""),
+        until == null ? RestorePlanner.NEWEST : until.toEpochMilli());
   }
 
   /** Refuses all but an option and those that go with it, instead of ignoring them. */

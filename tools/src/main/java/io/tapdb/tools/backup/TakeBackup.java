@@ -5,8 +5,10 @@ import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.BackupPorts;
 import io.tapdb.backup.client.BackupRules;
 import io.tapdb.backup.client.BackupRun;
+import io.tapdb.backup.client.KeepRule;
 import io.tapdb.backup.client.OplogArchiver;
 import io.tapdb.backup.client.SourceAddress;
+import io.tapdb.backup.client.Spans;
 import io.tapdb.backup.source.BackupManifest;
 import io.tapdb.backupstore.disk.ObjectBackups.Use;
 import io.tapdb.document.ErrorCode;
@@ -31,7 +33,7 @@ public final class TakeBackup {
 
   private final Place dir;
   private final Terminal terminal;
-  private int keep;
+  private KeepRule keep = KeepRule.of(0);
   private boolean fullSpeed;
   private BackupRules rules = BackupRules.SOUND;
 
@@ -40,9 +42,9 @@ public final class TakeBackup {
     this.terminal = terminal;
   }
 
-  /** Has each backup drop old ones, as {@code --keep} does; 0 keeps all. */
-  public TakeBackup keeping(int backups) {
-    keep = backups;
+  /** Has each backup prune the directory by a rule. */
+  public TakeBackup keeping(KeepRule rule) {
+    keep = rule;
     return this;
   }
 
@@ -108,8 +110,10 @@ public final class TakeBackup {
       throws IOException {
     BackupDirectory directory = dir.open(report.follows ? Use.FOLLOW : Use.BACKUP, report::warn);
     WorkerPool loop = new WorkerPool(1, Integer.MAX_VALUE, report.end::completeExceptionally);
+    // one thread for the timer, and one for a listing
+    WorkerPool workers = new WorkerPool(2, Integer.MAX_VALUE, report.end::completeExceptionally);
     try {
-      start.accept(new BackupPorts(peers, loop, loop, new SystemClock(), directory, rules));
+      start.accept(new BackupPorts(peers, loop, workers, new SystemClock(), directory, rules));
       return report.end.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof TapdbException why) {
@@ -122,6 +126,7 @@ public final class TakeBackup {
       throw failed;
     } finally {
       var unused = loop.stop();
+      unused = workers.stop();
     }
   }
 
@@ -153,6 +158,8 @@ public final class TakeBackup {
     private long reachedNanos = System.nanoTime();
     private volatile Bar bar;
     private String problem = "";
+    private boolean restorable;
+    private String covered = "";
 
     Report(SourceAddress address, boolean follows) {
       this.address = address;
@@ -257,6 +264,26 @@ public final class TakeBackup {
     }
 
     @Override
+    public void warned(String trouble) {
+      warn(trouble);
+    }
+
+    @Override
+    public void repairing() {
+      say("Taking a new backup to repair " + dir);
+    }
+
+    @Override
+    public void checked(Spans spans, boolean isRestorable) {
+      restorable = isRestorable && !spans.all().isEmpty();
+      String since = restorable ? HumanReadable.time(spans.all().getLast().fromMillis()) : "";
+      if (restorable && !since.equals(covered)) {
+        say("Any moment since " + since + " can be restored");
+      }
+      covered = since;
+    }
+
+    @Override
     public void following(HostPort source) {
       problem = "";
       say("Following the oplog of " + source + " until this process is stopped");
@@ -266,7 +293,10 @@ public final class TakeBackup {
     public void reached(OpTime entry, long millis) {
       if (System.nanoTime() - reachedNanos > REACHED_NANOS) {
         reachedNanos = System.nanoTime();
-        say("The oplog is stored up to " + HumanReadable.time(millis));
+        say(
+            restorable
+                ? "The oplog is stored up to " + HumanReadable.time(millis)
+                : "The oplog is still fetched, but no backup is known to lead to it");
       }
     }
 
@@ -285,8 +315,8 @@ public final class TakeBackup {
               + dir
               + " has "
               + HumanReadable.count(files, "object")
-              + ", and the tools run out of memory at about a million; keep fewer backups with"
-              + " --keep, or begin another --dir");
+              + ", and the tools run out of memory at about a million; keep less with"
+              + " --keep-for or --keep, or begin another --dir");
     }
 
     @Override

@@ -33,15 +33,17 @@ final class Timeline {
 
   private Timeline() {}
 
-  /** The lines for backups, oldest first. A restore uses the newest one before its moment. */
+  /** The lines for backups, oldest first. A restore uses the newest sound one before its moment. */
   static List<String> lines(List<Point> backups) {
     List<String> lines = new ArrayList<>();
+    long reach = Long.MIN_VALUE;
     for (int i = 0; i < backups.size(); i++) {
       Point backup = backups.get(i);
       Point next = i + 1 < backups.size() ? backups.get(i + 1) : null;
       lines.add(at(backup.moment, (backup.sound ? "backup " : "DAMAGED backup ") + backup.name));
-      long covered = backup.sound ? backup.reach : backup.moment;
-      if (next != null && backup.sound && covered >= next.written) {
+      reach = backup.sound ? backup.reach : reach;
+      long covered = Math.max(reach, backup.moment);
+      if (next != null && reach >= (next.sound ? next.written : next.moment)) {
         lines.add(stretch("|", "any moment of ", next.moment - backup.moment));
         continue;
       }
@@ -65,7 +67,7 @@ final class Timeline {
     return " ".repeat(TIME_CHARS + 4) + mark + "   " + what + duration(Math.max(0, millis));
   }
 
-  private static String duration(long millis) {
+  static String duration(long millis) {
     long minutes = millis / 60_000;
     if (minutes == 0) {
       return HumanReadable.seconds(millis * 1_000_000);

@@ -48,6 +48,19 @@ class TimelineTest {
   }
 
   @Test
+  void theOplogLeadsPastADamagedBackup() {
+    assertThat(
+            Timeline.lines(
+                List.of(
+                    backup("A", true, "01T02:30", "03T02:30"),
+                    backup("B", false, "02T02:30", "03T02:30"))))
+        .noneMatch(line -> line.contains("GAP"))
+        .last()
+        .asString()
+        .endsWith("end of the oplog");
+  }
+
+  @Test
   void aTimeWithoutWritesBetweenTwoBackupsIsNoGap() {
     Timeline.Point idle =
         new Timeline.Point("B", true, at("01T01:00"), at("02T02:30"), at("02T02:30"));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the set is, in the words at the top of the page.
-import { newestBackup } from "./backups.js";
+import { LIST_SPANS, newestBackup, recentLoss } from "./backups.js";
 import { NO_RIGHT, NOT_ENABLED } from "./codes.js";
 import { admin, backup } from "./commands.js";
 import { clock, joined, plural } from "./format.js";
@@ -64,7 +64,11 @@ const failedJobs = ({ jobs }) =>
 /** @type {(data: Data) => Finding[]} */
 function missingBackup(data) {
   const newest = data.backups && newestBackup(data.backups);
-  return newest?.isDue ? [{ problem: "backupMissing", text: newest.text, command: backup(data) }] : [];
+  const loss = data.backups && recentLoss(data.backups);
+  return [
+    ...(newest?.isDue ? [{ problem: "backupMissing", text: newest.text, command: backup(data) }] : []),
+    ...(loss ? [{ problem: "backupLost", text: loss, command: LIST_SPANS }] : []),
+  ];
 }
 
 /** @param {Finding[]} findings */
