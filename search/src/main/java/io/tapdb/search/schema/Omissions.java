@@ -29,14 +29,14 @@ public final class Omissions {
 
   private static final int MAX_FIELDS = 5;
 
-  /** A longer {@code _id} or reason is cut. */
+  /** A longer {@code _id}, path or reason is cut. */
   private static final int MAX_CHARS = 300;
 
   private final Map<String, String> reasons = new LinkedHashMap<>();
 
   public void add(String path, String reason) {
     if (reasons.size() < MAX_FIELDS) {
-      reasons.putIfAbsent(path, cut(reason));
+      reasons.putIfAbsent(cut(path), cut(reason));
     }
   }
 

@@ -14,6 +14,10 @@ final class ValueBudget {
     this.omissions = omissions;
   }
 
+  Omissions omissions() {
+    return omissions;
+  }
+
   boolean hasRoom(int values) {
     return values <= left;
   }

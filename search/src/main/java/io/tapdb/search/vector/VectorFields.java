@@ -12,6 +12,7 @@ import io.tapdb.document.search.vector.Nearest;
 import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.document.search.vector.VectorQuery;
 import io.tapdb.search.cost.MeteredSearcher;
+import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
 import java.util.HashMap;
@@ -32,10 +33,13 @@ public final class VectorFields {
   }
 
   /** Adds the value at the path of a field if it is a vector that fits, and the first such. */
-  public void add(Document into, String path, Value value) {
+  public void add(Document into, String path, Value value, Omissions omissions) {
     VectorField field = byPath.get(path);
     Embedding vector = Embedding.in(value);
-    if (vector != null && field.misfit(vector) == null) {
+    String misfit = vector == null ? null : field.misfit(vector);
+    if (misfit != null) {
+      omissions.add(path, misfit);
+    } else if (vector != null) {
       VectorColumn column = new VectorColumn(field, vector.type());
       if (into.getField(column.name()) == null) {
         into.add(column.of(vector));

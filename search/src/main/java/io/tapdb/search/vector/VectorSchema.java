@@ -79,7 +79,10 @@ public final class VectorSchema implements IndexSchema {
   }
 
   private Document filled(Document document, Level level, Doc source, ValueBudget budget) {
-    level.vectors().forEach(path -> fields.add(document, path.text(), path.valueIn(source)));
+    level
+        .vectors()
+        .forEach(
+            path -> fields.add(document, path.text(), path.valueIn(source), budget.omissions()));
     level.filters().add(document, source, budget);
     return document;
   }

@@ -123,6 +123,16 @@ class BoundsTest {
   }
 
   @Test
+  void aVectorThatDoesNotFitAndALongPathAreNoted() {
+    assertThat(
+            leftOut(
+                TextIndex.ofField(
+                    "{type: 'vector', numDimensions: 2, similarity: 'cosine'}", "{a: [1, 2, 3]}")))
+        .contains("3 dimensions");
+    assertThat(leftOut(TextIndex.dynamic("{" + "k".repeat(1001) + ": 1}"))).contains("too long");
+  }
+
+  @Test
   void aLongValueCostsItsDocumentNothingElse() {
     String text = "x".repeat(40_000);
     TextIndex index =

@@ -117,7 +117,7 @@ final class MetricDefinitions {
         MetricDefinition.counter(
             "tapdb.search.documents.skipped",
             "search.documentsSkipped",
-            "documents that could not be indexed"));
+            "documents with a field that could not be indexed"));
     into.add(
         MetricDefinition.counter(
             "tapdb.search.rebuilds", "search.rebuilds", "indexes whose files were given up"));

@@ -15,7 +15,7 @@ import org.apache.lucene.analysis.uk.UkrainianMorfologikAnalyzer;
 /** Lucene's analyzers with a dictionary. No other class names them, so none is loaded in vain. */
 final class DictionaryAnalyzers {
   /** To find words without spaces, an analyzer weighs all ways to split a text. */
-  private static final int GROWTH_OF_SEGMENTING = 16;
+  private static final int GROWTH_OF_SEGMENTING = 32;
 
   /** A word may be a form of several others. */
   private static final int GROWTH_OF_LEMMAS = 2;

@@ -152,9 +152,11 @@ public final class RecordMapper {
       for (FieldCursor field = source.fields(); field.next(); ) {
         String name = field.name();
         List<Indexed> types = mapping.typesOf(name);
-        if (types.isEmpty()
-            || name.indexOf('.') >= 0
-            || prefix.length() + name.length() > Mapping.MAX_PATH_CHARS) {
+        if (types.isEmpty() || name.indexOf('.') >= 0) {
+          continue;
+        }
+        if (prefix.length() + name.length() > Mapping.MAX_PATH_CHARS) {
+          omissions.add(prefix + name, "its path is too long");
           continue;
         }
         if (prefix.isEmpty()) {
@@ -162,7 +164,7 @@ public final class RecordMapper {
         }
         String path = prefix + name;
         if (Mapping.find(types, Indexed.Vector.class) != null) {
-          vectors.add(document, path, field.value());
+          vectors.add(document, path, field.value(), omissions);
           markPresent(path);
           if (types.size() == 1) {
             continue;
