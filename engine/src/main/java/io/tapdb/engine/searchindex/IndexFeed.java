@@ -221,8 +221,8 @@ final class IndexFeed {
     if (lacking.isEmpty() && swept == Watermarks.BUILT) {
       return false;
     }
-    long at = Math.max(handle.shared().stable(), watermarks.newest());
-    try (Snapshot snapshot = handle.shared().store().openNear(at)) {
+    long stable = Math.max(handle.shared().stable(), watermarks.newest());
+    try (Snapshot snapshot = handle.shared().store().openNear(stable)) {
       if (handle.present() == null) {
         return false;
       }

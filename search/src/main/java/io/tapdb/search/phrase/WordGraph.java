@@ -23,7 +23,7 @@ import org.apache.lucene.index.Term;
  */
 public record WordGraph(List<List<Edge>> nodes, List<Term> terms) {
   /**
-   * One word.
+   * A word that leads from one node to a later one.
    *
    * @param term its index in the terms
    * @param width the distance to the next word: 1, and the stop words between them
