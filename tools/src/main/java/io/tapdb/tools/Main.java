@@ -13,6 +13,7 @@ import io.tapdb.tools.backup.BackupCommand;
 import io.tapdb.tools.backup.DirectoryDisk;
 import io.tapdb.tools.backup.RestoreCommand;
 import io.tapdb.tools.backup.SmallHeap;
+import io.tapdb.tools.backup.Starvation;
 import io.tapdb.tools.inspect.InspectCommand;
 import io.tapdb.tools.migrate.MigrateCommand;
 import io.tapdb.tools.user.UserCommand;
@@ -52,6 +53,8 @@ public final class Main {
     ServerLog.silence();
     if (arguments.length > 0 && arguments[0].equals("restore")) {
       SmallHeap.keep();
+    } else if (arguments.length > 0 && arguments[0].equals("backup")) {
+      Starvation.watch(List.of(arguments));
     }
     // a password may begin with @, so tools that take one do not read arguments from @files
     CommandLine line = commandLine().setExpandAtFiles(!connects(List.of(arguments)));
