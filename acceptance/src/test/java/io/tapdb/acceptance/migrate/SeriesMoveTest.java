@@ -118,6 +118,25 @@ class SeriesMoveTest {
     }
   }
 
+  /** With MongoDB before 7.0, this rewrites open, full and compressed buckets. */
+  @Test
+  @Tag("full")
+  void partsOfBucketsAreDeletedAndUpdatedOnTheWayBack() {
+    create("");
+    List<String> metas = List.of("m: {b: 1, a: 2}", "m: null", "v: 0");
+    insert(old, 3300, i -> at(RECENT + i / 6, metas.get(i % 3)));
+    try (SteppedMove in = new SteppedMove(old, tapdb);
+        SteppedMove back = in.reversed(tapdb, old)) {
+      insert(tapdb, 200, i -> at(RECENT + i, "n: " + i + ", m: " + i % 50));
+      assertArrives(back);
+      delete(tapdb, "{t: {$lt: {$date: " + (RECENT + 70) + "}}}");
+      assertArrives(back);
+      tapdb.run("{update: 's', updates: [{q: {n: 150}, u: {$set: {v: 1}}, multi: true}]}");
+      tapdb.run("{delete: 's', deletes: [{q: {'m.a': 2}, limit: 1}]}");
+      assertArrives(back);
+    }
+  }
+
   @Test
   @Tag("full")
   void lateMeasurementsShareTheirReads() {
@@ -150,6 +169,7 @@ class SeriesMoveTest {
   @Tag("full")
   void aDeleteOnTheWayBackTakesOnePassOverTheBucketsAndExpiryNone() {
     assumeTrue(MongoDb.installed().isPresent(), MongoDb.MISSING);
+    assumeTrue(old.traits().contains("7"), "older versions also search for buckets to rewrite");
     int buckets = 1000;
     create("");
     insert(old, buckets, i -> at(RECENT + i * DAY, "m: 0, _id: " + i));

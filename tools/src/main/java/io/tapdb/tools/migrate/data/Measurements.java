@@ -79,6 +79,7 @@ public final class Measurements {
     Deque<Share> shares = new ArrayDeque<>(List.of(new Share(0, 1)));
     while (!shares.isEmpty()) {
       List<Doc> extra = new ArrayList<>();
+      BucketRewrite rewrite = new BucketRewrite(pair);
       Tally missing =
           subtract(
               slice,
@@ -87,9 +88,11 @@ public final class Measurements {
               each -> {
                 if (extra.size() < MAX_DELETES) {
                   extra.add(filterFor(each));
+                  rewrite.add(each);
                 }
               });
-      if (!extra.isEmpty() && (delete(extra) != extra.size() || extra.size() == MAX_DELETES)) {
+      if (!extra.isEmpty()
+          && (delete(extra, rewrite) != extra.size() || extra.size() == MAX_DELETES)) {
         // more are left, or it has hit their twins too, in any share
         shares.clear();
         shares.add(new Share(0, 1));
@@ -208,12 +211,15 @@ public final class Measurements {
     }
   }
 
-  private long delete(List<Doc> filters) {
+  private long delete(List<Doc> filters, BucketRewrite rewrite) {
     try (Session session = pair.target().patientSession()) {
-      long deleted = pair.target().server().major() < 7 ? 0 : session.delete(pair.name(), filters);
+      long deleted =
+          pair.target().server().deletesMeasurements()
+              ? session.delete(pair.name(), filters)
+              : rewrite.run(session);
       if (deleted == 0) {
         throw Failure.lasting(
-            "the target cannot delete single measurements; go on with tapdb migrate run --recopy "
+            "the target does not find the measurements to delete; if that lasts, use tapdb migrate run --recopy "
                 + pair.name());
       }
       return deleted;

@@ -87,7 +87,7 @@ public record Slice(List<Doc> filters) {
     return slices.stream().map(Slice::new).toList();
   }
 
-  private static Stream<Doc> filters(CollectionDefinition definition, List<Span> group) {
+  static Stream<Doc> filters(CollectionDefinition definition, List<Span> group) {
     Doc times =
         doc(
             definition.timeField(),

@@ -30,6 +30,11 @@ public record Server(boolean isTapdb, boolean isSharded, int major, int minor, i
     return isTapdb || major > 8 || (major == 8 && minor >= 3);
   }
 
+  /** Whether it can delete single measurements of a time series, and not only whole series. */
+  public boolean deletesMeasurements() {
+    return major >= 7;
+  }
+
   public boolean canBlockWrites() {
     return major >= 6;
   }
