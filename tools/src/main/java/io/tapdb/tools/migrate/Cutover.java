@@ -219,7 +219,9 @@ final class Cutover {
     report.ownDatabases(withRetries(own::names));
     if (!report.verdict(verification, definitions)) {
       throw Failure.lasting(
-          "the two sides differ, so the move is not finished; tapdb migrate run --recopy DB.COLLECTION copies a collection again");
+          "the two sides differ, so the move is not finished; tapdb migrate run --recopy DB.COLLECTION"
+              + (withRetries(() -> ledger.isWayBack(ledger.move())) ? " --drop-old-data" : "")
+              + " copies a collection again");
     }
   }
 

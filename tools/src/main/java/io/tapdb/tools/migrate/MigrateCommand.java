@@ -107,7 +107,7 @@ public final class MigrateCommand {
   @CommandLine.Command(
       sortOptions = false,
       description =
-          "Shows the phase, the lag and how much oplog is left; fails if the move is lost.")
+          "Shows the phase, the lag and how much oplog is left; fails if the move is lost or the target refuses something.")
   int status(@Mixin MoveOptions options) {
     return execute("status", options, Migration::status);
   }

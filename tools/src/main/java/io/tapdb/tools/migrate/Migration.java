@@ -47,6 +47,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Survey survey = withRetries(() -> new Survey(route, move, !options.noUsers));
     if (reverse) {
       lackingBothWays(route, move).forEach(text -> survey.obstacle("", text));
+      withRetries(() -> MongoLimits.ofWayBack(route)).forEach(text -> survey.remark("", text));
     }
     return survey.print(report, options.bytesPerSecond(), logs);
   }
@@ -99,6 +100,11 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
             ledger,
             claim,
             (mover, workers) -> {
+              if (withRetries(() -> ledger.isWayBack(move))) {
+                // the applications have switched, and the target is their only fallback
+                mover.isolateFailures();
+                withRetries(ledger::refusals).forEach(each -> report.warn(each.advise()));
+              }
               prepare.accept(mover);
               warnOfBlock();
               mover.stepUntilOutdated();
@@ -133,7 +139,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Optional<Move> forward = reversible();
     if (forward.isPresent()) {
       Progress waiting =
-          new Progress(Progress.Phase.FOLLOWING, 0, 0, 0, 0, forward.get().switched());
+          new Progress(Progress.Phase.FOLLOWING, 0, 0, 0, 0, forward.get().switched(), 0);
       Outlook outlook = Outlook.of(route(forward.get().scope()), waiting.position());
       return report.status(waiting, origin.now(), false, outlook);
     }
@@ -142,6 +148,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Outlook outlook = move.ended() == 0 ? outlook(ledger, move) : Outlook.UNKNOWN;
     boolean goesOn = report.status(ledger.progress(), origin.now(), ledger.isRunning(), outlook);
     if (move.isOpen()) {
+      goesOn &= report.refusals(ledger.refusals());
       warnOfBlock();
     }
     return goesOn;
@@ -229,6 +236,7 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
         verification.complete(any -> true, VERIFY_ATTEMPTS, report::comparing);
         lasting.retainAll(withRetries(others));
       }
+      open.ifPresent(ledger -> lasting.addAll(Difference.ofStalled(withRetries(ledger::refusals))));
       report.ownDatabases(withRetries(own));
       route.warnOfOwnOptions();
       return report.verdict(verification, lasting);
@@ -241,6 +249,9 @@ record Migration(Side origin, Side target, MoveOptions options, Report report) {
     Ledger ledger = new Ledger(target, move.id());
     requireStillValid(move);
     requireRights(route, move, reverse);
+    if (reverse) {
+      withRetries(() -> MongoLimits.ofWayBack(route)).forEach(report::warn);
+    }
     report.leftOut(route.scope());
     Cutover cutover = new Cutover(route, ledger, report);
     if (move.ended() == 0) {

@@ -13,12 +13,14 @@ import io.tapdb.tools.migrate.catalog.Scope;
 import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Progress;
+import io.tapdb.tools.migrate.state.Refusal;
 import io.tapdb.tools.migrate.verify.Account;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Verification;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -97,6 +99,9 @@ final class Report implements AutoCloseable {
     if (now.phase() != Progress.Phase.FINISHED) {
       line += ", " + lag + " s behind" + (isRunning ? "" : "; not running");
     }
+    if (now.refusals() > 0) {
+      line += "; incomplete: " + HumanReadable.count(now.refusals(), "refusal");
+    }
     boolean isLost = outlook.loss() != null;
     Long left = outlook.secondsLeft();
     if (isLost) {
@@ -107,6 +112,18 @@ final class Report implements AutoCloseable {
     Doc fields = Bsons.with(now.toDoc(), "lagSeconds", lag, "running", isRunning, "lost", isLost);
     event("progress", line, Bsons.with(fields, "reason", outlook.loss(), "oplogSecondsLeft", left));
     return !isLost;
+  }
+
+  /** Names what does not follow, and returns whether all does. */
+  boolean refusals(List<Refusal> all) {
+    for (Refusal each : all) {
+      String kind = each.subject().kind().name().toLowerCase(Locale.ROOT);
+      event(
+          "refused",
+          "refused: " + each.advise(),
+          doc("ns", each.namespace(), "kind", kind, "text", each.describe()));
+    }
+    return all.isEmpty();
   }
 
   /** Names what is neither moved nor compared, if anything. */

@@ -90,7 +90,7 @@ final class Survey {
         reason + "; change it at the origin, or leave it out with --exclude '" + name + "'");
   }
 
-  private void remark(Object where, String text) {
+  void remark(Object where, String text) {
     findings.add(new Finding(false, where.toString(), text));
   }
 
@@ -143,16 +143,16 @@ final class Survey {
     if (target.isTapdb()) {
       return;
     }
-    if ((definition.isSeries() && target.major() < 5)
-        || (definition.options().has("clusteredIndex") && target.major() < 6)) {
-      refused(definition, null, target + " has no collections of this kind");
-    } else if (definition.isSeries() && definition.options().has("validator")) {
-      refused(definition, null, "MongoDB has no validators for time series");
+    Optional<String> refusal = MongoLimits.refusal(target, definition);
+    if (refusal.isPresent()) {
+      refused(definition, null, refusal.get());
     } else if (definition.isCapped() && target.major() < 6 && isOverCap(definition)) {
       refused(
           definition,
           null,
           "it is above its cap until its next insert, and " + target + " would delete the excess");
+    } else {
+      MongoLimits.cost(target, definition).ifPresent(line -> remark(definition.name(), line));
     }
   }
 

@@ -140,6 +140,7 @@ final class Takeover {
             .all().stream()
                 .collect(Collectors.toMap(CollectionDefinition::key, definition -> definition));
     DeferredSettings deferred = new DeferredSettings(ledger);
+    ledger.refusals().forEach(each -> doubts.add(each.describe()));
     boolean isAllHeld = ledger.has(Ledger.Mark.HELD);
     present.forEach(
         (key, definition) ->

@@ -79,6 +79,11 @@ public record Change(long time, Kind kind, Namespace name, Value uuid, Value id,
     return List.of(ofDefinition(time, kind, from, uuid), ofDefinition(time, kind, to, uuid));
   }
 
+  /** This change in a form that does not build on the target's document. */
+  public Change selfContained() {
+    return kind == Kind.UPDATE ? new Change(time, Kind.UNKNOWN, name, uuid, id, Doc.EMPTY) : this;
+  }
+
   public boolean isOfDocument() {
     return !id.isMissing();
   }

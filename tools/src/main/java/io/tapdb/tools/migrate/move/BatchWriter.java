@@ -39,17 +39,24 @@ final class BatchWriter {
   private final Route route;
   private final Lease lease;
   private final TargetCatalogReconciler reconciler;
+  private final Quarantine quarantine;
   private final Slices slices = new Slices();
   private long position;
   private long lastSplit;
 
-  /** The collection whose write is in flight, and so has failed if one does. */
+  /** The collection whose read or write is in flight, and so has failed if one does. */
   private Carried writing;
 
-  BatchWriter(Route route, Lease lease, TargetCatalogReconciler reconciler, long position) {
+  BatchWriter(
+      Route route,
+      Lease lease,
+      TargetCatalogReconciler reconciler,
+      Quarantine quarantine,
+      long position) {
     this.route = route;
     this.lease = lease;
     this.reconciler = reconciler;
+    this.quarantine = quarantine;
     this.position = position;
   }
 
@@ -68,18 +75,32 @@ final class BatchWriter {
     grouped.forEach(
         (each, changes) -> {
           if (each.definition.isSeries()) {
-            Pair pair = route.pair(each.definition, route.origin().now());
-            List<Slice> changed = slices.of(pair, changes);
-            touched.accept(each.key, changed.stream().map(Slice::toValue).toList());
-            if (changes.stream().anyMatch(change -> mayAlter(change, pair))) {
-              touched.accept(each.key, List.of(Pace.ALTERED));
+            try {
+              carrySeries(each, changes, touched);
+            } catch (Failure failure) {
+              stall(each, failure);
             }
-            changed.forEach(slice -> new Measurements(pair).carry(slice, inserted -> {}));
           } else {
             touched.accept(each.key, changes.stream().map(Change::id).toList());
           }
         });
     commitInParts(batch, grouped);
+  }
+
+  private void carrySeries(
+      Carried each, List<Change> changes, BiConsumer<String, List<Value>> touched) {
+    Pair pair = route.pair(each.definition, route.origin().now());
+    List<Slice> changed = slices.of(pair, changes);
+    touched.accept(each.key, changed.stream().map(Slice::toValue).toList());
+    if (changes.stream().anyMatch(change -> mayAlter(change, pair))) {
+      touched.accept(each.key, List.of(Pace.ALTERED));
+    }
+    changed.forEach(slice -> new Measurements(pair).carry(slice, inserted -> {}));
+  }
+
+  private void stall(Carried each, Failure failure) {
+    quarantine.stall(each, failure);
+    quarantine.backOff(each.subject());
   }
 
   /** Whether a change of a time series may do more than add or remove measurements. */
@@ -99,17 +120,22 @@ final class BatchWriter {
     for (Change change : batch.changes()) {
       Carried each = change.isOfDocument() ? reconciler.of(change) : null;
       if (each != null && !each.definition.isView() && !isLeftToCopy(each, change)) {
-        grouped.computeIfAbsent(each, any -> new ArrayList<>()).add(change);
+        grouped
+            .computeIfAbsent(each, any -> new ArrayList<>())
+            .add(
+                each.isInRepair() && !each.definition.isSeries() ? change.selfContained() : change);
       }
     }
     return grouped;
   }
 
   /**
-   * A copy that has not begun will read the result, and that of a capped collection all inserts.
+   * A copy or repair that has not begun will read the result, and that of a capped collection all
+   * inserts.
    */
   private static boolean isLeftToCopy(Carried each, Change change) {
     return each.portions == null
+        || each.isStalled()
         || (change.kind() == Change.Kind.INSERT && each.definition.isCapped() && !each.isCopied());
   }
 
@@ -117,12 +143,16 @@ final class BatchWriter {
     try {
       commit(resolve(grouped), batch.end());
     } catch (Failure failure) {
-      if (batch.changes().size() < 2
-          || !failure.is(
+      if (batch.changes().size() > 1
+          && failure.is(
               ErrorCode.TRANSACTION_TOO_LARGE, ErrorCode.TRANSACTION_TOO_LARGE_FOR_CACHE)) {
+        batch.halves().forEach(half -> commitInParts(half, byCollection(half)));
+      } else if (writing != null) {
+        stall(writing, failure);
+        commitInParts(batch, byCollection(batch));
+      } else {
         throw failure;
       }
-      batch.halves().forEach(half -> commitInParts(half, byCollection(half)));
       return;
     }
     position = batch.end();
@@ -149,6 +179,7 @@ final class BatchWriter {
     grouped.forEach(
         (each, changes) -> {
           if (!each.definition.isSeries()) {
+            writing = each;
             Pair pair = route.pair(each.definition, changes.getLast().time());
             NetChanges net = new NetChanges(changes, !each.isSettled(position));
             Pair.filters(net.updated())
@@ -162,6 +193,7 @@ final class BatchWriter {
             resolved.put(each, net);
           }
         });
+    writing = null;
     return resolved;
   }
 
@@ -178,10 +210,7 @@ final class BatchWriter {
         boolean hasWayOut =
             writing != null
                 && !failure.isTransient()
-                && (clearing.add(writing)
-                    || (failure.isOfIndex()
-                        && reconciler.suspendIndexes(
-                            writing, failure.is(ErrorCode.DUPLICATE_KEY))));
+                && (clearing.add(writing) || reconciler.suspendIndexes(writing, failure));
         if (!hasWayOut) {
           throw failure;
         }

@@ -3,6 +3,7 @@ package io.tapdb.tools.migrate.move;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.tools.migrate.data.ChunkRepair;
 import io.tapdb.tools.migrate.data.CopyWorkers;
 import io.tapdb.tools.migrate.data.Measurements;
 import io.tapdb.tools.migrate.data.Pair;
@@ -12,23 +13,36 @@ import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.state.Lease;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Copies the documents that collections had when the move found them. */
-record Copier(Route route, Lease lease, CopyWorkers workers) {
+/**
+ * Copies the documents that collections had when the move found them, and repairs those that were
+ * stalled.
+ */
+record Copier(Route route, Lease lease, CopyWorkers workers, Quarantine quarantine) {
   /** Copies for one round, and returns whether there was anything to copy. */
-  boolean round(List<Carried> all, long position) {
+  boolean round(TargetCatalogReconciler reconciler, long position) {
+    Map<Carried, Failure> failures = new ConcurrentHashMap<>();
     Set<Carried> advanced = ConcurrentHashMap.newKeySet();
     List<BooleanSupplier> tasks = new ArrayList<>();
-    for (Carried each : all) {
+    for (Carried each : reconciler.unstalled()) {
       for (BooleanSupplier task : tasks(each, route.pair(each.definition, position))) {
         tasks.add(
             () -> {
               advanced.add(each);
-              return task.getAsBoolean();
+              try {
+                return !failures.containsKey(each) && task.getAsBoolean();
+              } catch (Failure failure) {
+                if (failure.isTransient()) {
+                  throw failure;
+                }
+                failures.putIfAbsent(each, failure);
+                return false;
+              }
             });
       }
     }
@@ -42,6 +56,14 @@ record Copier(Route route, Lease lease, CopyWorkers workers) {
       advanced.forEach(each -> each.readAt = now);
       lease.save(advanced.stream().map(Carried::stored).toList());
     }
+    failures.forEach(
+        (each, failure) -> {
+          // a unique value may still be in a stale document
+          if (!(each.isInRepair() && reconciler.suspendIndexes(each, failure))) {
+            quarantine.stall(each, failure);
+            quarantine.backOff(each.subject());
+          }
+        });
     return true;
   }
 
@@ -73,6 +95,16 @@ record Copier(Route route, Lease lease, CopyWorkers workers) {
           .carry(portion.rest().slice(each.definition.timeField()), batch -> count(each, batch));
       portion.complete();
       return false;
+    }
+    if (each.isInRepair()) {
+      return workers.advance(
+          pair,
+          portion,
+          chunk -> {
+            lease.require();
+            new ChunkRepair(pair).apply(chunk);
+            workers.throttle(chunk.bytes());
+          });
     }
     Consumer<Pair.Chunk> insert = chunk -> insert(each, chunk.documents());
     return each.definition.isCapped()

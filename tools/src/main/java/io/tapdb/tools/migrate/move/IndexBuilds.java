@@ -8,6 +8,7 @@ import io.tapdb.tools.migrate.side.Bsons;
 import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.side.Waits;
+import io.tapdb.tools.migrate.state.Refusal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,13 +24,21 @@ import java.util.concurrent.Future;
 final class IndexBuilds implements AutoCloseable {
   private static final int ATTEMPTS = 10;
 
+  /** The result is why it has failed, or null. */
+  private record Build(List<Doc> indexes, Future<Failure> result) {}
+
   private final Route route;
+  private final Quarantine quarantine;
   private final ExecutorService threads = Waits.threads("index", 2);
-  private final Map<String, Future<Failure>> running = new HashMap<>();
+  private final Map<String, Build> running = new HashMap<>();
   private final Map<String, Integer> refusals = new HashMap<>();
 
-  IndexBuilds(Route route) {
+  /** The collections whose indexes are built one by one, to find those that the target refuses. */
+  private final Set<String> suspects = new HashSet<>();
+
+  IndexBuilds(Route route, Quarantine quarantine) {
     this.route = route;
+    this.quarantine = quarantine;
   }
 
   boolean isRunning(Carried each) {
@@ -39,7 +48,7 @@ final class IndexBuilds implements AutoCloseable {
   /** Waits until no build uses the collection's name. */
   void await(Carried each) {
     if (isRunning(each)) {
-      Waits.join(List.of(running.get(each.present.key())));
+      Waits.join(List.of(running.get(each.present.key()).result()));
     }
   }
 
@@ -49,17 +58,49 @@ final class IndexBuilds implements AutoCloseable {
     for (Carried each : reconciler.all()) {
       String key = each.present.key();
       keys.add(key);
-      if (isRunning(each) && running.get(key).isDone()) {
+      if (each.isBlocked) {
+        continue;
+      }
+      if (isRunning(each) && running.get(key).result().isDone()) {
         await(each);
-        ended(each, running.remove(key).resultNow());
+        ended(each, running.remove(key));
         reconciler.relist(each);
       }
-      if (!isRunning(each) && !each.missingIndexes.isEmpty() && each.isSettled(position)) {
-        CollectionDefinition wanted = each.present.withIndexes(each.missingIndexes);
-        running.put(key, threads.submit(() -> build(wanted)));
+      List<Refusal.Subject> missing =
+          each.missingIndexes.stream().map(index -> subject(each, index)).toList();
+      quarantine.release(
+          held ->
+              held.kind() == Refusal.Kind.INDEX
+                  && held.key().equals(each.key)
+                  && !missing.contains(held));
+      if (!isRunning(each) && each.isSettled(position)) {
+        beginDue(each);
       }
     }
     running.keySet().retainAll(keys);
+  }
+
+  private void beginDue(Carried each) {
+    List<Doc> due =
+        each.missingIndexes.stream()
+            .filter(index -> quarantine.isDue(subject(each, index)))
+            .limit(suspects.contains(each.key) ? 1 : Long.MAX_VALUE)
+            .toList();
+    if (!due.isEmpty()) {
+      CollectionDefinition wanted = each.present.withIndexes(due);
+      running.put(each.present.key(), new Build(due, threads.submit(() -> build(wanted))));
+    }
+  }
+
+  /** Whether a collection has all indexes that the move waits for. */
+  boolean isReady(Carried each) {
+    return !isRunning(each)
+        && each.missingIndexes.stream()
+            .allMatch(index -> quarantine.isOpen() && quarantine.has(subject(each, index)));
+  }
+
+  private static Refusal.Subject subject(Carried each, Doc index) {
+    return new Refusal.Subject(Refusal.Kind.INDEX, each.key, CollectionDefinition.nameOf(index));
   }
 
   /** Returns why it has failed, or null. */
@@ -86,14 +127,19 @@ final class IndexBuilds implements AutoCloseable {
     }
   }
 
-  private void ended(Carried each, Failure failure) {
+  private void ended(Carried each, Build build) {
+    Failure failure = build.result().resultNow();
     if (failure == null) {
       refusals.remove(each.key);
     } else if (failure.isOfIndex() && refusals.merge(each.key, 1, Integer::sum) < ATTEMPTS) {
       // the documents are older than the index
       each.readAt = route.origin().now();
+    } else if (quarantine.isOpen() && !failure.isTransient() && build.indexes().size() > 1) {
+      suspects.add(each.key);
     } else {
-      throw failure;
+      Refusal.Subject refused = subject(each, build.indexes().getFirst());
+      quarantine.add(refused, each.present.name(), failure);
+      quarantine.backOff(refused);
     }
   }
 

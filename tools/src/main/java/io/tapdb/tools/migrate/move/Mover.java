@@ -14,6 +14,7 @@ import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
 import io.tapdb.tools.migrate.state.OriginGuard;
 import io.tapdb.tools.migrate.state.Progress;
+import io.tapdb.tools.migrate.state.Refusal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,7 @@ public final class Mover implements Pace, AutoCloseable {
 
   private final Route route;
   private final Lease lease;
+  private final Quarantine quarantine;
   private final Copier copier;
   private final IndexBuilds builds;
   private final SearchMoves searches;
@@ -69,9 +71,15 @@ public final class Mover implements Pace, AutoCloseable {
     this.route = route;
     this.lease = lease;
     this.observer = observer;
-    copier = new Copier(route, lease, workers);
-    builds = new IndexBuilds(route);
-    searches = new SearchMoves(route, lease);
+    quarantine = new Quarantine(route, lease);
+    copier = new Copier(route, lease, workers, quarantine);
+    builds = new IndexBuilds(route, quarantine);
+    searches = new SearchMoves(route, lease, quarantine);
+  }
+
+  /** From now on, a lasting failure stops only the collection or definition that has caused it. */
+  public void isolateFailures() {
+    quarantine.open();
   }
 
   private void runWithRetries(Runnable work) {
@@ -103,15 +111,15 @@ public final class Mover implements Pace, AutoCloseable {
     if (!move.excluded().isEmpty() && lease.ledger().isWayBack(move)) {
       new DeferredSettings(lease.ledger()).releaseExcluded(route.scope());
     }
-    reconciler = new TargetCatalogReconciler(route, lease, builds);
+    reconciler = new TargetCatalogReconciler(route, lease, builds, quarantine);
     for (Carried each : reconciler.all()) {
       if (each.present.isCapped() && !each.isCopied() && route.atTarget().hasData(each.present)) {
-        reconciler.drop(each);
+        reconciler.discard(each);
       }
     }
     reconciler.reconcile();
     lease.ledger().set(Ledger.Mark.HELD, true);
-    writer = new BatchWriter(route, lease, reconciler, move.position());
+    writer = new BatchWriter(route, lease, reconciler, quarantine, move.position());
   }
 
   /** Drops what the move has of some collections, so that it copies them again. */
@@ -134,7 +142,8 @@ public final class Mover implements Pace, AutoCloseable {
         () -> {
           lease.fence();
           lease.ledger().beginAgain(route.origin().now());
-          TargetCatalogReconciler old = new TargetCatalogReconciler(route, lease, builds);
+          TargetCatalogReconciler old =
+              new TargetCatalogReconciler(route, lease, builds, quarantine);
           old.all().forEach(old::drop);
           lease.advance(route.origin().now(), nothing -> {});
         });
@@ -158,9 +167,14 @@ public final class Mover implements Pace, AutoCloseable {
           if (Waits.millis() >= nextRefresh) {
             refresh(false);
           }
-          follow(copier.round(reconciler.all(), writer.position()) ? 0 : 20);
+          if (quarantine.beginRepairs(reconciler.all())) {
+            // what the writer remembers of a time series is outdated by skipped changes
+            writer = new BatchWriter(route, lease, reconciler, quarantine, writer.position());
+          }
+          follow(copier.round(reconciler, writer.position()) ? 0 : 20);
+          quarantine.endRepairs(reconciler.all(), writer.position());
           builds.tend(reconciler, writer.position());
-          searches.tend(reconciler.all(), writer.position());
+          searches.tend(reconciler.unstalled(), writer.position());
           report();
         });
   }
@@ -185,15 +199,15 @@ public final class Mover implements Pace, AutoCloseable {
     long begun = Waits.millis();
     new OriginGuard(route.origin(), lease.ledger()).require();
     // no change stream shows all definitions
-    boolean aligns = !route.changeSource().readsOplog();
-    for (Carried each : reconciler.all()) {
+    boolean aligns = !route.changeSource().readsOplog() || quarantine.size() > 0;
+    for (Carried each : reconciler.unstalled()) {
       if (route.changeSource().shows(each.definition) || !each.isCopied()) {
         continue;
       }
       if (each.definition.isSeries()) {
         each.portions = withSeries ? null : each.portions;
       } else if (!route.pair(each.definition, route.origin().now()).isEqual()) {
-        reconciler.drop(each);
+        reconciler.discard(each);
         aligns = true;
       }
     }
@@ -201,7 +215,9 @@ public final class Mover implements Pace, AutoCloseable {
       reconciler.reconcile();
     }
     if (carriesUsers) {
-      carryLogins();
+      quarantine.attempt(Refusal.Subject.USERS, "admin", this::carryLogins);
+    } else {
+      quarantine.release(Refusal.Subject.USERS::equals);
     }
     nextRefresh = Waits.millis() + Math.max(REFRESH_MILLIS, 10 * (Waits.millis() - begun));
   }
@@ -251,7 +267,9 @@ public final class Mover implements Pace, AutoCloseable {
       total += Math.max(each.bytes.get(), each.isCopied() ? 0 : each.size);
       documents += each.documents.get();
     }
-    Progress progress = new Progress(phase(), bytes, total, documents, changes, writer.position());
+    Progress progress =
+        new Progress(
+            phase(), bytes, total, documents, changes, writer.position(), quarantine.size());
     lease.publish(progress);
     observer.accept(progress);
   }
@@ -274,12 +292,11 @@ public final class Mover implements Pace, AutoCloseable {
   }
 
   private Set<String> unready() {
-    return reconciler.all().stream()
+    return reconciler.unstalled().stream()
         .filter(
             each ->
                 !each.isSettled(writer.position())
-                    || !each.missingIndexes.isEmpty()
-                    || builds.isRunning(each)
+                    || !builds.isReady(each)
                     || !searches.isReady(each))
         .map(each -> each.key)
         .collect(Collectors.toSet());
@@ -325,7 +342,7 @@ public final class Mover implements Pace, AutoCloseable {
             lease.markSwitched();
           }
           if (!isListed) {
-            reconciler = new TargetCatalogReconciler(route, lease, builds);
+            reconciler = new TargetCatalogReconciler(route, lease, builds, quarantine);
             reconciler
                 .all()
                 .forEach(

@@ -13,6 +13,7 @@ import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.OriginGuard;
+import io.tapdb.tools.migrate.state.Refusal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ final class SearchMoves {
 
   private final Route route;
   private final Lease lease;
+  private final Quarantine quarantine;
   private final SearchListing origin;
   private final SearchListing target;
 
@@ -43,9 +45,10 @@ final class SearchMoves {
 
   private record Sent(String commands, long millis) {}
 
-  SearchMoves(Route route, Lease lease) {
+  SearchMoves(Route route, Lease lease, Quarantine quarantine) {
     this.route = route;
     this.lease = lease;
+    this.quarantine = quarantine;
     origin = new SearchListing(route.atOrigin());
     target = new SearchListing(route.atTarget());
   }
@@ -79,7 +82,13 @@ final class SearchMoves {
       String key = each.present.key();
       if (each.isSettled(position)
           && (isDue || !ready.containsKey(key) || (isResting && !isReady(each)))) {
-        ready.put(key, each.present.isView() || align(each));
+        Refusal.Subject subject = new Refusal.Subject(Refusal.Kind.SEARCH, each.key, "");
+        quarantine.attempt(
+            subject,
+            each.present.name(),
+            () -> ready.put(key, each.present.isView() || align(each)));
+        // nothing waits for what the target refuses
+        ready.merge(key, quarantine.has(subject), Boolean::logicalOr);
       }
     }
     if (isDue) {
@@ -99,13 +108,13 @@ final class SearchMoves {
       return present.stream().noneMatch(SearchIndex::isBuilding);
     }
     if (last != null && last.commands().equals(commands.toString())) {
+      unseen.put(each.present.key(), last);
       if (Waits.millis() - last.millis() > EFFECT_MILLIS) {
         throw refusal(
             each.present.name(),
             commands.keySet().iterator().next(),
             "the target does not define a search index as the origin does");
       }
-      unseen.put(each.present.key(), last);
       return false;
     }
     // after a rename or a drop, the name has listed something else

@@ -21,12 +21,14 @@ import io.tapdb.tools.migrate.state.Copy;
 import io.tapdb.tools.migrate.state.DeferredSettings;
 import io.tapdb.tools.migrate.state.Lease;
 import io.tapdb.tools.migrate.state.OriginGuard;
+import io.tapdb.tools.migrate.state.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,14 +49,16 @@ final class TargetCatalogReconciler {
   private final Route route;
   private final Lease lease;
   private final IndexBuilds builds;
+  private final Quarantine quarantine;
   private final DeferredSettings deferred;
   private final Map<String, Carried> carried = new LinkedHashMap<>();
 
   /** Loads the collections that the migration has already created at the target. */
-  TargetCatalogReconciler(Route route, Lease lease, IndexBuilds builds) {
+  TargetCatalogReconciler(Route route, Lease lease, IndexBuilds builds, Quarantine quarantine) {
     this.route = route;
     this.lease = lease;
     this.builds = builds;
+    this.quarantine = quarantine;
     deferred = new DeferredSettings(lease.ledger());
     Map<String, CollectionDefinition> present = new HashMap<>();
     for (String database : route.atTarget().databases()) {
@@ -76,10 +80,18 @@ final class TargetCatalogReconciler {
         lease.forget(copy.key());
       }
     }
+    quarantine.load();
+    carried.values().stream()
+        .filter(each -> quarantine.has(each.subject()))
+        .forEach(each -> each.flow = Carried.Flow.STALLED);
   }
 
   List<Carried> all() {
     return List.copyOf(carried.values());
+  }
+
+  List<Carried> unstalled() {
+    return carried.values().stream().filter(each -> !each.isStalled()).toList();
   }
 
   /** The collection of a change; null if the origin no longer has it. */
@@ -97,7 +109,9 @@ final class TargetCatalogReconciler {
   void reconcile() {
     Set<String> databases = route.atOrigin().databases();
     carried.values().forEach(each -> databases.add(each.present.name().database()));
-    reconcile(databases);
+    Set<String> keys = reconcile(databases);
+    keys.addAll(carried.keySet());
+    quarantine.release(subject -> !subject.key().isEmpty() && !keys.contains(subject.key()));
   }
 
   /** Reconciles the databases that have DDL events in a batch, before the batch is applied. */
@@ -110,7 +124,7 @@ final class TargetCatalogReconciler {
         created.add(change.key());
       } else if (change.kind() == Change.Kind.RESET) {
         created.remove(change.key());
-        Optional.ofNullable(of(change)).ifPresent(this::drop);
+        Optional.ofNullable(of(change)).ifPresent(this::discard);
       }
     }
     if (databases.isEmpty()) {
@@ -121,13 +135,14 @@ final class TargetCatalogReconciler {
     List<Carried> empty =
         created.stream()
             .map(carried::get)
-            .filter(each -> each != null && each.portions == null)
+            .filter(each -> each != null && each.portions == null && !each.isInRepair())
             .toList();
     empty.forEach(each -> each.divide(List.of()));
     lease.save(empty.stream().map(Carried::stored).toList());
   }
 
-  private void reconcile(Set<String> databases) {
+  /** Returns the keys of what the origin has in these databases. */
+  private Set<String> reconcile(Set<String> databases) {
     Map<String, CollectionDefinition> definitions = new LinkedHashMap<>();
     route.atOrigin().in(databases).forEach(each -> definitions.put(each.key(), each));
     long listedAt = route.origin().now();
@@ -135,20 +150,45 @@ final class TargetCatalogReconciler {
     for (Carried each : all()) {
       if (databases.contains(each.present.name().database())) {
         each.definition = definitions.get(each.key);
+        each.isBlocked = false;
         if (canStay(each)) {
           kept.add(each);
-          definitions.remove(each.key);
         } else {
-          if (each.definition != null && !each.present.isView()) {
-            lease.requireMayCopyAgain(each.present.name());
-          }
-          drop(each);
+          orBlock(each, () -> dropOutdated(each));
         }
       }
     }
     rename(kept.stream().filter(TargetCatalogReconciler::isRenamed).toList());
-    kept.forEach(each -> modify(each, false));
-    definitions.values().forEach(definition -> create(definition, listedAt));
+    kept.stream().filter(each -> !each.isBlocked).forEach(each -> modify(each, false));
+    for (CollectionDefinition definition : definitions.values()) {
+      if (!carried.containsKey(definition.key())) {
+        createOrReport(definition, listedAt);
+      }
+    }
+    return new HashSet<>(definitions.keySet());
+  }
+
+  /** Changes the catalog for a collection that cannot follow without that change. */
+  private void orBlock(Carried each, Runnable change) {
+    try {
+      change.run();
+    } catch (Failure failure) {
+      each.definition = Objects.requireNonNullElse(each.definition, each.present);
+      quarantine.stall(each, failure);
+      each.isBlocked = true;
+    }
+  }
+
+  private void dropOutdated(Carried each) {
+    if (each.definition != null && !each.present.isView()) {
+      lease.requireMayCopyAgain(each.present.name());
+    }
+    drop(each);
+  }
+
+  /** Drops a collection that needs a new copy, or stalls it if the target refuses. */
+  void discard(Carried each) {
+    orBlock(each, () -> drop(each));
   }
 
   private static boolean isRenamed(Carried each) {
@@ -209,13 +249,12 @@ final class TargetCatalogReconciler {
     for (Carried each : renamed) {
       // another collection needs this name, so go through a temporary one
       if (wanted.contains(each.present.name())) {
-        rename(
-            each,
-            new Namespace(
-                each.definition.name().database(), Scope.STATE + "." + UUID.randomUUID()));
+        Namespace aside =
+            new Namespace(each.definition.name().database(), Scope.STATE + "." + UUID.randomUUID());
+        orBlock(each, () -> rename(each, aside));
       }
     }
-    renamed.forEach(each -> rename(each, each.definition.name()));
+    renamed.forEach(each -> orBlock(each, () -> rename(each, each.definition.name())));
   }
 
   private void rename(Carried each, Namespace to) {
@@ -233,6 +272,10 @@ final class TargetCatalogReconciler {
     lease.require();
     Optional<CollectionDefinition> found = Listing.withoutIndexes(route.target(), name);
     if (found.isPresent()) {
+      if (carried.values().stream()
+          .anyMatch(each -> each.isBlocked && each.present.name().equals(name))) {
+        throw Failure.lasting("the target still has the former " + name);
+      }
       if (route.atTarget().hasData(found.get())) {
         throw Failure.lasting(
             "the target has data in "
@@ -240,6 +283,15 @@ final class TargetCatalogReconciler {
                 + " that are not from this move: drop or rename that collection, and run this again");
       }
       drop(name);
+    }
+  }
+
+  private void createOrReport(CollectionDefinition definition, long listedAt) {
+    try {
+      create(definition, listedAt);
+    } catch (Failure failure) {
+      quarantine.add(Refusal.Subject.documents(definition.key()), definition.name(), failure);
+      lease.forget(definition.key());
     }
   }
 
@@ -267,6 +319,7 @@ final class TargetCatalogReconciler {
     made.definition = definition;
     modify(made, false);
     prepareIndexes(made, number(statistics, "avgObjSize") > LARGE_DOCUMENT);
+    quarantine.release(made.subject()::equals);
     lease.save(List.of(copy));
     carried.put(made.key, made);
   }
@@ -277,7 +330,10 @@ final class TargetCatalogReconciler {
    * @param keeps whether those that are not unique stay, and are filled by the copy
    */
   private void prepareIndexes(Carried empty, boolean keeps) {
-    if (route.target().server().isTapdb() && empty.size > 0 && !empty.missingIndexes.isEmpty()) {
+    if (route.target().server().isTapdb()
+        && !quarantine.isOpen()
+        && empty.size > 0
+        && !empty.missingIndexes.isEmpty()) {
       CollectionDefinition present = empty.present;
       route.target().write(present.name().database(), present.createIndexes(empty.missingIndexes));
       dropIndexes(
@@ -307,13 +363,34 @@ final class TargetCatalogReconciler {
       each.present = listed(each.present.name());
     }
     DefinitionDiff diff = route.diff(each.present, each.definition, hasEnded);
-    if (!diff.commands().isEmpty()) {
-      lease.require();
-      diff.commands()
-          .forEach(command -> route.target().write(each.present.name().database(), command));
-      each.present = listed(each.present.name());
-    }
+    quarantine.attempt(
+        new Refusal.Subject(Refusal.Kind.OPTIONS, each.key, ""),
+        each.present.name(),
+        () -> alter(each, diff.commands()));
     each.missingIndexes = diff.missingIndexes();
+  }
+
+  /** Tries all commands, so that a refused option does not keep an index from being dropped. */
+  private void alter(Carried each, List<Doc> commands) {
+    if (commands.isEmpty()) {
+      return;
+    }
+    lease.require();
+    List<Failure> refused = new ArrayList<>();
+    for (Doc command : commands) {
+      try {
+        route.target().write(each.present.name().database(), command);
+      } catch (Failure failure) {
+        if (failure.isTransient()) {
+          throw failure;
+        }
+        refused.add(failure);
+      }
+    }
+    each.present = listed(each.present.name());
+    if (!refused.isEmpty()) {
+      throw refused.getFirst();
+    }
   }
 
   /** Takes note of indexes that were built or dropped. */
@@ -326,9 +403,13 @@ final class TargetCatalogReconciler {
    * Drops indexes that stand in the way of changes from a time when the origin did not have them.
    * They are built again once the move has caught up.
    *
-   * @return whether there was one
+   * @return whether one may have caused the failure
    */
-  boolean suspendIndexes(Carried each, boolean onlyUnique) {
+  boolean suspendIndexes(Carried each, Failure failure) {
+    if (!failure.isOfIndex()) {
+      return false;
+    }
+    boolean onlyUnique = failure.is(ErrorCode.DUPLICATE_KEY);
     builds.await(each);
     List<Doc> indexes =
         listed(each.present.name()).indexes().stream()

@@ -16,6 +16,7 @@ import io.tapdb.tools.migrate.side.Failure;
 import io.tapdb.tools.migrate.side.Session;
 import io.tapdb.tools.migrate.side.Side;
 import io.tapdb.tools.migrate.side.Waits;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -267,6 +268,11 @@ public final class Lease implements AutoCloseable {
   /** Stores which users and roles are the move's. */
   public void saveLogins(Set<String> names) {
     commit(doc("logins", names), any -> {});
+  }
+
+  /** Stores all that does not follow. */
+  public void saveRefusals(Collection<Refusal> all) {
+    commit(doc("refusals", all.stream().map(Refusal::toDoc).toList()), any -> {});
   }
 
   /** Stores that the applications may switch. */

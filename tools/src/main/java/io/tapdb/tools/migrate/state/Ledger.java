@@ -149,7 +149,12 @@ public record Ledger(Side target, String id) {
 
   /** What the last tool has reported. */
   public Progress progress() {
-    return Progress.of(part(row(LEASES), "progress"), move());
+    return Progress.of(part(row(LEASES), "progress"), move(), refusals().size());
+  }
+
+  /** What does not follow. */
+  public List<Refusal> refusals() {
+    return Bsons.elements(row(MOVES), "refusals", each -> Refusal.of(each.doc()));
   }
 
   /** Whether a tool has been at work within the last seconds. */

@@ -12,6 +12,7 @@ import java.util.Locale;
  * How far a move has come.
  *
  * @param changes about how many it has applied
+ * @param refusals how many {@link Refusal}s it has
  */
 public record Progress(
     Phase phase,
@@ -19,7 +20,8 @@ public record Progress(
     long totalBytes,
     long copiedDocuments,
     long changes,
-    long position) {
+    long position,
+    int refusals) {
   /** What a move is busy with; it applies changes in all but the last. */
   public enum Phase {
     COPYING,
@@ -33,7 +35,7 @@ public record Progress(
     }
   }
 
-  static Progress of(Doc stored, Move move) {
+  static Progress of(Doc stored, Move move, int refusals) {
     Phase phase =
         stored.isEmpty()
             ? Phase.COPYING
@@ -44,7 +46,8 @@ public record Progress(
         number(stored, "totalBytes"),
         number(stored, "copiedDocuments"),
         number(stored, "changes"),
-        move.position());
+        move.position(),
+        refusals);
   }
 
   /** The form that is stored and printed. */
@@ -61,7 +64,9 @@ public record Progress(
         "changes",
         changes,
         "position",
-        doc("t", position >>> 32, "i", position & 0xffffffffL));
+        doc("t", position >>> 32, "i", position & 0xffffffffL),
+        "refusals",
+        refusals);
   }
 
   /** By how many seconds it is behind that timestamp of the origin. */

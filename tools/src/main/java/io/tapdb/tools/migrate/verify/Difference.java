@@ -12,6 +12,7 @@ import io.tapdb.tools.migrate.side.Key;
 import io.tapdb.tools.migrate.state.Copy;
 import io.tapdb.tools.migrate.state.Ledger;
 import io.tapdb.tools.migrate.state.Move;
+import io.tapdb.tools.migrate.state.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +80,16 @@ public record Difference(String namespace, String kind, String text) {
                     new Difference(
                         each.name().toString(), "definition", "it is only at the target")));
     return found;
+  }
+
+  /** One for each collection whose documents do not follow. */
+  public static List<Difference> ofStalled(List<Refusal> refusals) {
+    return refusals.stream()
+        .filter(each -> each.subject().kind() == Refusal.Kind.DOCUMENTS)
+        .map(
+            each ->
+                new Difference(each.namespace(), "changed", "it does not follow: " + each.reason()))
+        .toList();
   }
 
   /** The differences in search indexes, as far as both sides list them. */

@@ -15,6 +15,7 @@ import io.tapdb.tools.migrate.move.Route;
 import io.tapdb.tools.migrate.side.Waits;
 import io.tapdb.tools.migrate.state.Copy;
 import io.tapdb.tools.migrate.state.Ledger;
+import io.tapdb.tools.migrate.state.Refusal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -102,8 +103,11 @@ public final class Onlooker implements Pace, AutoCloseable {
 
   private Set<String> unsettled() {
     long position = ledger.orElseThrow().move().position();
+    List<Refusal.Subject> refused =
+        ledger.orElseThrow().refusals().stream().map(Refusal::subject).toList();
     return ledger.orElseThrow().copies().stream()
         .filter(each -> !each.isSettled(position))
+        .filter(each -> !refused.contains(Refusal.Subject.documents(each.key())))
         .map(Copy::key)
         .collect(Collectors.toCollection(HashSet::new));
   }
