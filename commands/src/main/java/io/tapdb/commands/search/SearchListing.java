@@ -150,6 +150,8 @@ public record SearchListing(NodeData data, ScatterGather members) {
         .put("diskBytes", version.diskBytes())
         .put("segments", version.segments())
         .put("merging", version.merging())
+        .put(
+            "recall", version.recall() == null ? Value.MISSING : Value.of(version.recall().toDoc()))
         .build();
   }
 }

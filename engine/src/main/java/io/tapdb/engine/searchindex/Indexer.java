@@ -4,6 +4,7 @@ package io.tapdb.engine.searchindex;
 import io.tapdb.document.Operation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.SearchIndexEntry;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class Indexer {
   /** Of the indexes that have failed at some time, by their tables. */
   private final Map<Integer, RowBacklog> backlogs = new HashMap<>();
 
+  private final RecallWatch recall = new RecallWatch();
   private volatile long writerBytes;
   private volatile SearchSummary summary = SearchSummary.NONE;
   private long summedUpAt;
@@ -57,6 +59,7 @@ final class Indexer {
       }
       noteTrimmable(index, oldestSnapshot);
     }
+    recall.pass(indexes.all(), nowMillis, yielding(operation));
     // one large merge runs at a time
     writerBytes =
         bufferBytes(writing)
@@ -69,6 +72,18 @@ final class Indexer {
       boundBacklogs(Math.min(oldestSnapshot, shared.stable()));
     }
     return more;
+  }
+
+  private static Operation yielding(Operation indexer) {
+    return () -> {
+      indexer.checkForInterrupt();
+      Preemption.checkpoint(indexer);
+    };
+  }
+
+  /** Lets go of the files, after the last pass. */
+  void close() {
+    recall.close();
   }
 
   private static long bufferBytes(List<LocalIndex> writing) {

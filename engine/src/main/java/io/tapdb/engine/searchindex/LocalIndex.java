@@ -60,6 +60,7 @@ final class LocalIndex {
   private volatile boolean commitWanted;
   private volatile boolean heldBack;
   private volatile String failure;
+  private volatile Recall recall;
 
   /** The timestamp up to which rows should be trimmed; 0 if that is not worth it yet. */
   private volatile long trimmable;
@@ -117,6 +118,7 @@ final class LocalIndex {
     handle.shared().counts().rebuilds.increment();
     handle.report(SearchEvents.Kind.REBUILDING, reason);
     history = history();
+    recall = null;
     answersEarly = handle.isSmall();
     behind = true;
     try {
@@ -416,6 +418,10 @@ final class LocalIndex {
     return fedAt;
   }
 
+  void measured(Recall latest) {
+    recall = latest;
+  }
+
   VersionStatus status() {
     Searchable state = overlay.any();
     try {
@@ -430,7 +436,8 @@ final class LocalIndex {
           feed.diskBytes(),
           state == null ? 0 : state.segments(),
           isMerging(),
-          feed.isBuilt() && behind && fedAt - keptUpAt >= BUSY_MILLIS);
+          feed.isBuilt() && behind && fedAt - keptUpAt >= BUSY_MILLIS,
+          recall);
     } finally {
       if (state != null) {
         state.release();

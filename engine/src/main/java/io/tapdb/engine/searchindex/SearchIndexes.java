@@ -274,6 +274,7 @@ public final class SearchIndexes implements AutoCloseable {
   /** Commits and closes the files; no query and no {@link #work} runs any more. */
   @Override
   public void close() {
+    indexer.close();
     indexes.close();
   }
 }

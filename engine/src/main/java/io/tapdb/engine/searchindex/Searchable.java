@@ -37,6 +37,12 @@ public interface Searchable {
   /** Compares its files with their checksums, and throws at a flaw. */
   void verify(Operation operation) throws IOException;
 
+  /** Begins to measure the recall of its files; null if the index has no vector fields. */
+  RecallCheck checkRecall(long seed);
+
+  /** A number that changes with the contents of its files; 0 without segments. */
+  long edition();
+
   /** What the replaced records take of the heap. */
   long heapBytes();
 

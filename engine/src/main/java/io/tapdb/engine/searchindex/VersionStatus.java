@@ -11,6 +11,7 @@ import io.tapdb.engine.catalog.SearchIndexEntry;
  * @param lagSeconds how far its files are behind the data; queries make up for that
  * @param skipped how often a document lost a field since the data were opened
  * @param busy whether the indexer has been working on it for a while without catching up
+ * @param recall that of its worst vector field; null if it has none, or has not been measured yet
  */
 public record VersionStatus(
     SearchIndexEntry index,
@@ -23,7 +24,8 @@ public record VersionStatus(
     long diskBytes,
     int segments,
     boolean merging,
-    boolean busy) {
+    boolean busy,
+    Recall recall) {
   /** The word for it in {@code $listSearchIndexes}. */
   public String status() {
     if (queryable) {

@@ -7,12 +7,16 @@ import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.engine.searchindex.LeftOut;
+import io.tapdb.document.search.vector.VectorField;
+import io.tapdb.engine.searchindex.RecallCheck;
 import io.tapdb.engine.searchindex.Searchable;
 import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.RecordField;
+import io.tapdb.search.vector.IndexRecall;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -232,6 +236,23 @@ final class LuceneState implements Searchable {
         throw new IOException(unreadable);
       }
     }
+  }
+
+  @Override
+  public RecallCheck checkRecall(long seed) {
+    List<VectorField> fields = blocks.schema().vectors();
+    return files == null || fields.isEmpty() ? null : new IndexRecall(fields, files, seed);
+  }
+
+  @Override
+  public long edition() {
+    if (segments() == 0) {
+      return 0;
+    }
+    // versions begin anew with a rebuild, but ids do not repeat
+    SegmentReader first = (SegmentReader) files.leaves().getFirst().reader();
+    return ((long) Arrays.hashCode(first.getSegmentInfo().info.getId()) << Integer.SIZE)
+        + files.getVersion();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.search.Hits;
 import io.tapdb.document.search.SearchQuery;
 import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.search.cost.MeteredSearcher;
 import java.io.IOException;
 import java.util.List;
@@ -60,6 +61,9 @@ public interface IndexSchema extends AutoCloseable {
   default int revision() {
     return 1;
   }
+
+  /** The fields whose recall is measured. */
+  List<VectorField> vectors();
 
   /** The analyzer for writing. */
   Analyzer analyzer();

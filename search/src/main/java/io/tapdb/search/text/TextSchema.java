@@ -9,6 +9,7 @@ import io.tapdb.document.search.text.AnalyzerNames;
 import io.tapdb.document.search.text.Indexed;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.TextRequest;
+import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.document.search.vector.VectorQuery;
 import io.tapdb.search.cost.MeteredSearcher;
 import io.tapdb.search.cost.SearchCost;
@@ -90,6 +91,11 @@ public final class TextSchema implements IndexSchema {
   @Override
   public Set<Long> mendable(IndexReader files, int most) throws IOException {
     return LivePaths.mendable(files, dynamicPaths, most);
+  }
+
+  @Override
+  public List<VectorField> vectors() {
+    return definition.vectors();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tapdb.search.vector;
 
 import io.tapdb.document.bson.BinaryVector;
 import io.tapdb.document.search.vector.VectorField;
+import io.tapdb.search.vector.graph.GraphWriter;
 import java.io.IOException;
 import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.KnnVectorsReader;
@@ -31,9 +32,12 @@ final class ColumnFormat extends KnnVectorsFormat {
 
   private final FlatVectorsFormat flat;
   private final VectorField.Graph graph;
+  private final VectorColumn column;
 
-  private ColumnFormat(String name, FlatVectorsFormat flat, VectorField.Graph graph) {
+  private ColumnFormat(
+      String name, FlatVectorsFormat flat, VectorField.Graph graph, VectorColumn column) {
     super(name);
+    this.column = column;
     this.flat = flat;
     this.graph = graph;
   }
@@ -46,8 +50,7 @@ final class ColumnFormat extends KnnVectorsFormat {
   static ColumnFormat of(VectorColumn column, boolean lasting) {
     VectorField.Graph graph = lasting ? column.field().graph() : null;
     if (column.type() == BinaryVector.Type.BITS) {
-      FlatVectorsFormat bits = new Lucene99FlatVectorsFormat(new FlatBitVectorsScorer());
-      return new ColumnFormat(HnswBitVectorsFormat.NAME, bits, graph);
+      return new ColumnFormat(HnswBitVectorsFormat.NAME, unquantized(column), graph, column);
     }
     if (lasting && column.isQuantized()) {
       ScalarEncoding encoding =
@@ -57,12 +60,18 @@ final class ColumnFormat extends KnnVectorsFormat {
       return new ColumnFormat(
           Lucene104HnswScalarQuantizedVectorsFormat.NAME,
           new Lucene104ScalarQuantizedVectorsFormat(encoding),
-          graph);
+          graph,
+          column);
     }
     return new ColumnFormat(
-        new Lucene99HnswVectorsFormat().getName(),
-        new Lucene99FlatVectorsFormat(FlatVectorScorerUtil.getLucene99FlatVectorsScorer()),
-        graph);
+        new Lucene99HnswVectorsFormat().getName(), unquantized(column), graph, column);
+  }
+
+  private static FlatVectorsFormat unquantized(VectorColumn column) {
+    return new Lucene99FlatVectorsFormat(
+        column.type() == BinaryVector.Type.BITS
+            ? new FlatBitVectorsScorer()
+            : FlatVectorScorerUtil.getLucene99FlatVectorsScorer());
   }
 
   @Override
@@ -71,15 +80,18 @@ final class ColumnFormat extends KnnVectorsFormat {
         graph != null
             && state.context.context() == IOContext.Context.MERGE
             && state.segmentInfo.maxDoc() >= GraphMergePolicy.MIN_GRAPH;
+    if (withGraph) {
+      return new GraphWriter(state, flat, unquantized(column), graph, column.metric());
+    }
     return new Lucene99HnswVectorsWriter(
         state,
-        withGraph ? graph.maxEdges() : Lucene99HnswVectorsFormat.DEFAULT_MAX_CONN,
-        withGraph ? graph.numEdgeCandidates() : Lucene99HnswVectorsFormat.DEFAULT_BEAM_WIDTH,
+        Lucene99HnswVectorsFormat.DEFAULT_MAX_CONN,
+        Lucene99HnswVectorsFormat.DEFAULT_BEAM_WIDTH,
         flat,
         flat.fieldsWriter(state),
         1,
         null,
-        withGraph ? Lucene99HnswVectorsFormat.HNSW_GRAPH_THRESHOLD : NO_GRAPH);
+        NO_GRAPH);
   }
 
   @Override

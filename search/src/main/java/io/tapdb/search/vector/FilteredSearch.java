@@ -2,6 +2,8 @@
 package io.tapdb.search.vector;
 
 import io.tapdb.document.QueryMemory;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.search.SearchScope;
 import io.tapdb.document.search.vector.Nearest;
@@ -36,21 +38,55 @@ final class FilteredSearch implements AutoCloseable {
   private final QueryMemory.Part memory;
   private final int documents;
   private final List<SplitFilter> filters = new ArrayList<>();
+  private final SearchEffort effort;
+  private long bytes;
+  private int rounds;
+
+  /** The costliest way in which a condition has been tested. */
+  private Filtering filtering = Filtering.NONE;
+
+  private enum Filtering {
+    NONE("none"),
+    SEARCH_INDEX("searchIndex"),
+    ORDINARY_INDEX("ordinaryIndex"),
+    NEAREST_DOCUMENTS("nearestDocuments"),
+    COLLECTION("collectionQuery");
+
+    private final String word;
+
+    Filtering(String word) {
+      this.word = word;
+    }
+  }
 
   FilteredSearch(VectorField field, Nearest nearest, MeteredSearcher searcher, SearchScope scope) {
     this.nearest = nearest;
     this.searcher = searcher;
     this.memory = scope.operation().queryMemory().part("a vector search");
-    this.search =
-        new SegmentSearch(
-            field, nearest.vector(), searcher.getIndexReader(), searcher.cost().meter());
+    this.effort = new SearchEffort(field, searcher.cost().meter(), more -> hold(bytes + more));
+    this.search = new SegmentSearch(field, nearest.vector(), searcher.getIndexReader(), effort);
     this.documents = searcher.getIndexReader().maxDoc();
   }
 
   void require(Filter filter, FilterScope filterScope) throws IOException {
     // with more matches than this, enough are among the nearest vectors for testing to be cheaper
     int few = (int) Math.sqrt((double) TEST_TO_LOOKUP * nearest.limit() * documents);
-    filters.add(SplitFilter.of(filter, filterScope).resolvedIfFew(few));
+    SplitFilter split = SplitFilter.of(filter, filterScope);
+    filters.add(split.resolvedIfFew(few));
+    if (split.hasRest()) {
+      note(filters.getLast().hasRest() ? Filtering.NEAREST_DOCUMENTS : Filtering.ORDINARY_INDEX);
+    }
+  }
+
+  private void note(Filtering way) {
+    filtering = way.compareTo(filtering) > 0 ? way : filtering;
+  }
+
+  /** The way that the search has taken so far, as {@code explain} shows it. */
+  Doc way() {
+    DocWriter way = new DocWriter().put("filter", filtering.word).put("rounds", rounds);
+    effort.write(way);
+    return way.build();
   }
 
   /** The nearest of some of Lucene's documents, of which several may belong to a record. */
@@ -96,7 +132,7 @@ final class FilteredSearch implements AutoCloseable {
       count += selection.in(leaf).cardinality();
     }
     charge(2L * count);
-    return search.find(selection, count, 0).stream()
+    return round(selection, count, 0).stream()
         .collect(
             Collectors.groupingBy(Neighbor::recordId, Collectors.averagingDouble(Neighbor::score)))
         .entrySet()
@@ -113,12 +149,23 @@ final class FilteredSearch implements AutoCloseable {
     long room = count > nearest.limit() ? 2L * bounded : 0;
     int candidates = nearest.isExact() ? 0 : (int) Math.max(nearest.candidates(), room);
     charge(Math.max(bounded, candidates));
-    return search.find(selection, bounded, candidates);
+    return round(selection, bounded, candidates);
+  }
+
+  private List<Neighbor> round(Selection selection, int count, int candidates) throws IOException {
+    rounds++;
+    note(selection == Selection.ALL ? Filtering.NONE : Filtering.SEARCH_INDEX);
+    return search.find(selection, count, candidates);
   }
 
   /** Charges so many vectors, and a few sets with a bit for each document. */
   private void charge(long vectors) {
-    memory.resize(vectors * Neighbor.BYTES + documents / 2);
+    hold(vectors * Neighbor.BYTES + documents / 2);
+  }
+
+  private void hold(long total) {
+    memory.resize(total);
+    bytes = total;
   }
 
   private List<Neighbor> passing(List<Neighbor> near, int limit) throws IOException {
@@ -145,6 +192,7 @@ final class FilteredSearch implements AutoCloseable {
   }
 
   private void resolve() throws IOException {
+    note(hasRest() ? Filtering.COLLECTION : Filtering.NONE);
     for (int i = 0; i < filters.size(); i++) {
       filters.set(i, filters.get(i).resolved());
     }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.search.vector;
 
+import io.tapdb.search.vector.graph.GraphWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.MergePolicy;
 import org.apache.lucene.index.MergeTrigger;
@@ -16,9 +18,9 @@ import org.apache.lucene.index.SegmentInfos;
  * Merges segments so that there are few graphs, and a vector is seldom inserted into one twice.
  *
  * <p>A new segment has no graph. Inserting a vector into a graph costs some fifty times as much as
- * copying it with its edges, and Lucene begins a merge with a copy of the largest graph. So new
- * segments are merged into the graphs that are up to {@link #GROWTH} times as large, instead of
- * with their equals, and the number of graphs is the logarithm of the size to that base.
+ * copying it with its edges, and a merge begins with a copy of the largest graph. So new segments
+ * are merged into the graphs that are up to {@link #GROWTH} times as large, instead of with their
+ * equals, and the number of graphs is the logarithm of the size to that base.
  *
  * <p>One graph is built at a time, so the next merge takes what has arrived meanwhile.
  */
@@ -52,6 +54,10 @@ final class GraphMergePolicy extends MergePolicy {
     boolean hasGraph() {
       String source = commit.info.getDiagnostics().get(IndexWriter.SOURCE);
       return IndexWriter.SOURCE_MERGE.equals(source) && commit.info.maxDoc() >= MIN_GRAPH;
+    }
+
+    boolean hasOlderGraph() {
+      return hasGraph() && !GraphWriter.hasWritten(commit.info);
     }
 
     boolean isWasteful() {
@@ -91,7 +97,7 @@ final class GraphMergePolicy extends MergePolicy {
    */
   GraphMergePolicy(long heapBytes, int maxEdges) {
     super(COMPOUND_SHARE, DEFAULT_MAX_CFS_SEGMENT_SIZE);
-    // twice the edges on the lowest level, each with a score; their objects; maps of ordinals
+    // twice the edges on the lowest level, with as much again to spare; chains of copies; a walk
     long bytesOfNode = 2L * maxEdges * (Integer.BYTES + Float.BYTES) + 160;
     maxDocuments = Math.max(2L * MIN_GRAPH, heapBytes / bytesOfNode);
   }
@@ -145,14 +151,25 @@ final class GraphMergePolicy extends MergePolicy {
             .toList();
     Choice choice = new Choice();
     segments.stream().limit(Math.max(0, segments.size() - most + 1)).forEach(choice::offer);
-    return choice.segments.size() > 1 && !isBusy(context) ? choice.merge() : null;
+    if (choice.segments.size() < 2) {
+      // the results of forced merges are not eligible, so this ends
+      return alone(
+          segments.stream().filter(one -> one.hasOlderGraph() && eligible.get(one.commit())),
+          context);
+    }
+    return isBusy(context) ? null : choice.merge();
   }
 
   @Override
   public MergeSpecification findForcedDeletesMerges(SegmentInfos infos, MergeContext context)
       throws IOException {
+    return alone(available(infos, context).stream().filter(Segment::isWasteful), context);
+  }
+
+  /** Rewrites the first of some segments. */
+  private MergeSpecification alone(Stream<Segment> segments, MergeContext context) {
     Choice choice = new Choice();
-    available(infos, context).stream().filter(Segment::isWasteful).limit(1).forEach(choice::offer);
+    segments.limit(1).forEach(choice::offer);
     return choice.segments.isEmpty() || isBusy(context) ? null : choice.merge();
   }
 

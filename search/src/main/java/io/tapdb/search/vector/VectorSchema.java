@@ -88,6 +88,11 @@ public final class VectorSchema implements IndexSchema {
   }
 
   @Override
+  public List<VectorField> vectors() {
+    return definition.vectors();
+  }
+
+  @Override
   public Analyzer analyzer() {
     return analyzer;
   }

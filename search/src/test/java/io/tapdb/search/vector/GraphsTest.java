@@ -95,7 +95,7 @@ class GraphsTest {
 
   @Tag("full")
   @ParameterizedTest
-  @CsvSource({"none, 0.98", "scalar, 0.98", "binary, 0.6"})
+  @CsvSource({"none, 0.98", "scalar, 0.98", "binary, 0.95"})
   void aGraphFindsTheNearestWithTheirFullScores(String quantization, double recall)
       throws IOException {
     String options = "similarity: 'cosine', quantization: '" + quantization + "'";

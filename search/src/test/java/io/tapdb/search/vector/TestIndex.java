@@ -3,6 +3,7 @@ package io.tapdb.search.vector;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryFixture;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BinaryVector;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -33,6 +34,7 @@ import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.store.ByteBuffersDirectory;
+import org.apache.lucene.store.Directory;
 
 /** A vector index on the heap, with the collection that it belongs to. Merges end in the write. */
 final class TestIndex implements SearchScope, AutoCloseable {
@@ -42,6 +44,7 @@ final class TestIndex implements SearchScope, AutoCloseable {
   private final IndexSchema schema;
   private final IndexWriter writer;
   private final TreeMap<Long, Doc> records = new TreeMap<>();
+  private final WorkMeter meter = new WorkMeter(() -> {});
   private int scans;
   private int fetches;
 
@@ -50,11 +53,15 @@ final class TestIndex implements SearchScope, AutoCloseable {
   }
 
   TestIndex(String definition, long mergeBytes) throws IOException {
+    this(definition, mergeBytes, new ByteBuffersDirectory());
+  }
+
+  TestIndex(String definition, long mergeBytes, Directory directory) throws IOException {
     schema = Schemas.of(SearchSyntax.vectorDefinition(Json.parse(definition)));
     IndexWriterConfig config = new IndexWriterConfig(schema.analyzer());
     config.setMergeScheduler(new SerialMergeScheduler());
     schema.configure(config, new WriterUse(false, mergeBytes));
-    writer = new IndexWriter(new ByteBuffersDirectory(), config);
+    writer = new IndexWriter(directory, config);
   }
 
   /** An index of the vectors at the path v, with further options of that field. */
@@ -142,7 +149,15 @@ final class TestIndex implements SearchScope, AutoCloseable {
 
   @Override
   public Operation operation() {
-    return Operation.UNSTOPPABLE;
+    return new Operation() {
+      @Override
+      public void checkForInterrupt() {}
+
+      @Override
+      public WorkMeter meter() {
+        return meter;
+      }
+    };
   }
 
   @Override

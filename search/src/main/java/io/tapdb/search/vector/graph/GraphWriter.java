@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.search.vector.graph;
+
+import io.tapdb.document.search.vector.VectorField;
+import java.io.IOException;
+import org.apache.lucene.codecs.KnnFieldVectorsWriter;
+import org.apache.lucene.codecs.KnnVectorsWriter;
+import org.apache.lucene.codecs.hnsw.FlatVectorsFormat;
+import org.apache.lucene.codecs.hnsw.FlatVectorsReader;
+import org.apache.lucene.codecs.hnsw.FlatVectorsScorer;
+import org.apache.lucene.codecs.hnsw.FlatVectorsWriter;
+import org.apache.lucene.index.FieldInfo;
+import org.apache.lucene.index.KnnVectorValues;
+import org.apache.lucene.index.MergeState;
+import org.apache.lucene.index.SegmentInfo;
+import org.apache.lucene.index.SegmentReadState;
+import org.apache.lucene.index.SegmentWriteState;
+import org.apache.lucene.index.Sorter;
+import org.apache.lucene.index.VectorSimilarityFunction;
+import org.apache.lucene.store.DataAccessHint;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.IORunnable;
+
+/** Merges the vectors of one field, and builds their graph. */
+public final class GraphWriter extends KnnVectorsWriter {
+  /** Tells its fields and segments from those with graphs by Lucene, which may hide vectors. */
+  private static final String MARK = "tapdb.graph";
+
+  private final SegmentWriteState state;
+  private final FlatVectorsFormat stored;
+  private final FlatVectorsFormat full;
+  private final VectorField.Graph options;
+  private final Metric metric;
+
+  /**
+   * Opens no file yet.
+   *
+   * @param stored writes the vectors
+   * @param full reads them without quantization, which could not tell near ones apart
+   */
+  public GraphWriter(
+      SegmentWriteState state,
+      FlatVectorsFormat stored,
+      FlatVectorsFormat full,
+      VectorField.Graph options,
+      Metric metric) {
+    this.state = state;
+    this.stored = stored;
+    this.full = full;
+    this.options = options;
+    this.metric = metric;
+  }
+
+  public static boolean hasWritten(SegmentInfo segment) {
+    return segment.getAttribute(MARK) != null;
+  }
+
+  static boolean hasWritten(FieldInfo field) {
+    return field.getAttribute(MARK) != null;
+  }
+
+  @Override
+  public IORunnable mergeOneField(FieldInfo field, MergeState merge) throws IOException {
+    try (FlatVectorsWriter vectors = stored.fieldsWriter(state)) {
+      vectors.mergeOneFlatVectorField(field, merge);
+      vectors.finish();
+    }
+    field.putAttribute(MARK, "1");
+    state.segmentInfo.putAttribute(MARK, "1");
+    return () -> {
+      IOContext context = state.context.union(DataAccessHint.RANDOM);
+      SegmentReadState written =
+          new SegmentReadState(
+              state.directory, state.segmentInfo, state.fieldInfos, context, state.segmentSuffix);
+      try (FlatVectorsReader vectors = full.fieldsReader(written)) {
+        writeGraph(
+            field, merge, Space.valuesIn(vectors, field), vectors.getFlatVectorScorer(field.name));
+      }
+    };
+  }
+
+  private void writeGraph(
+      FieldInfo field, MergeState merge, KnnVectorValues values, FlatVectorsScorer scorers)
+      throws IOException {
+    Space space = new Space(values, metric);
+    Copies copies = new Copies(space, merge::checkAborted);
+    HeapGraph graph = new HeapGraph(values.size(), options.maxEdges());
+    if (values.size() > 0) {
+      FixedBitSet frayed = new FixedBitSet(values.size());
+      InheritedGraph inherited = InheritedGraph.of(merge, field.name, values, copies);
+      if (inherited != null) {
+        inherited.copyTo(graph, frayed);
+      }
+      VectorSimilarityFunction function = field.getVectorSimilarityFunction();
+      new GraphBuilder(
+              graph,
+              space,
+              () -> scorers.getRandomVectorScorerSupplier(function, values.copy()).scorer(),
+              options)
+          .complete(copies, frayed, merge::checkAborted);
+    }
+    try (GraphFile file = new GraphFile(state)) {
+      file.write(field, graph, copies);
+    }
+  }
+
+  @Override
+  public KnnFieldVectorsWriter<?> addField(FieldInfo field) {
+    throw new UnsupportedOperationException("only a merge builds a graph");
+  }
+
+  @Override
+  public void flush(int maxDoc, Sorter.DocMap sorted) {}
+
+  @Override
+  public void finish() {}
+
+  @Override
+  public long ramBytesUsed() {
+    return 0;
+  }
+
+  @Override
+  public void close() {}
+}
