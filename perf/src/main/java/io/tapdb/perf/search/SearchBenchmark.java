@@ -27,6 +27,7 @@ public final class SearchBenchmark implements Callable<Integer> {
   private enum Part {
     VECTORS,
     VECTOR_WRITES,
+    SHAPES,
     TEXT,
     TEXT_WRITES,
     RELEVANCE,
@@ -68,6 +69,9 @@ public final class SearchBenchmark implements Callable<Integer> {
   @Option(names = "--copied", description = "vectors of the part new_members (default: 200000)")
   private int copied = 200_000;
 
+  @Option(names = "--shape-size", description = "most vectors of each shape (default: 20000)")
+  private int shapeSize = 20_000;
+
   @Option(
       names = "--graph-minutes",
       description = "that the part million waits for its graphs (default: 60)")
@@ -91,7 +95,8 @@ public final class SearchBenchmark implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, SQLException {
     Report report = options.report("search");
     Figures figures = new Figures(report, warmUp, pairs, seconds);
-    boolean compares = parts.contains(Part.VECTORS) || parts.contains(Part.TEXT);
+    boolean compares =
+        parts.contains(Part.VECTORS) || parts.contains(Part.SHAPES) || parts.contains(Part.TEXT);
     if (compares && postgres == null) {
       report.targets().inconclusive(Figures.THEIRS, "a comparison", "without --postgres");
     }
@@ -114,6 +119,9 @@ public final class SearchBenchmark implements Callable<Integer> {
       }
       if (parts.contains(Part.NEW_MEMBERS)) {
         new NewMembers(vectors(figures), figures, ours.path()).run(copied);
+      }
+      if (parts.contains(Part.SHAPES)) {
+        new ShapeRows(node, peer, figures).run(Math.min(documents, shapeSize));
       }
       if (parts.contains(Part.MILLION)) {
         new ManyVectors(vectors(figures), node, figures).run(million, graphMinutes);
