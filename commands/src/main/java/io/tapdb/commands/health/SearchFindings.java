@@ -5,6 +5,8 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.searchindex.IndexGap;
+import io.tapdb.engine.searchindex.IndexSummary;
+import io.tapdb.engine.searchindex.Recall;
 import io.tapdb.engine.searchindex.SearchSummary;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.member.SearchWatch;
@@ -56,13 +58,21 @@ final class SearchFindings {
         .build();
   }
 
-  /** One warning for each index that cannot be written, and each collection that is overloaded. */
+  /**
+   * One warning for each index that cannot be written or misses vectors, and each collection that
+   * is overloaded.
+   */
   static List<Finding> of(SearchSummary summary) {
-    return Stream.concat(
+    return Stream.of(
             summary.failed().stream().limit(MAX_NAMED).map(SearchFindings::failed),
             summary.overloaded().entrySet().stream()
                 .limit(MAX_NAMED)
-                .map(each -> lagging(each.getKey(), each.getValue())))
+                .map(each -> lagging(each.getKey(), each.getValue())),
+            summary.each().stream()
+                .filter(SearchFindings::hasLowRecall)
+                .limit(MAX_NAMED)
+                .map(SearchFindings::lowRecall))
+        .flatMap(findings -> findings)
         .toList();
   }
 
@@ -79,6 +89,29 @@ final class SearchFindings {
         new DocWriter()
             .put("ns", failure.collection().toString())
             .put("index", failure.index())
+            .build());
+  }
+
+  private static boolean hasLowRecall(IndexSummary index) {
+    Recall recall = index.serving().recall();
+    return recall != null && recall.isLow();
+  }
+
+  private static Finding lowRecall(IndexSummary index) {
+    Recall recall = index.serving().recall();
+    String name = index.serving().index().name();
+    return new Finding(
+        "searchRecallLow",
+        ("the search index '" + name + "' of " + index.collection())
+            + (" finds only " + (int) (100 * recall.value()) + " % of the " + Recall.LIMIT)
+            + (" nearest vectors at " + recall.path() + " with " + Recall.CANDIDATES)
+            + " candidates. Search with more numCandidates, or have it built anew with larger"
+            + " hnswOptions",
+        new DocWriter()
+            .put("ns", index.collection().toString())
+            .put("index", name)
+            .put("path", recall.path())
+            .put("recall", recall.value())
             .build());
   }
 

@@ -2,9 +2,9 @@
 package io.tapdb.engine.searchindex;
 
 import io.tapdb.document.Operation;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.SearchIndexEntry;
-import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.Trait;
 import java.io.IOException;
 import java.util.ArrayList;

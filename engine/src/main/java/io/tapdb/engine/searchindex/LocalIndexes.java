@@ -106,7 +106,8 @@ final class LocalIndexes {
     String refusal = refusal(collection, index);
     if (refusal != null) {
       all.addFirst(
-          new VersionStatus(index, false, refusal, 0, 0, 0, LeftOut.NONE, 0, 0, false, false, null));
+          new VersionStatus(
+              index, false, refusal, 0, 0, 0, LeftOut.NONE, 0, 0, false, false, null));
     }
     return all;
   }

@@ -125,7 +125,8 @@ public final class GraphSearch {
   public boolean settle() throws IOException {
     long changedAt = width;
     // a widening that has found a result calls for two more
-while ((changedAt > request.inView() && width < 2 * changedAt) || isInDoubt(width >= PATIENCE * changedAt)) {
+    while ((changedAt > request.inView() && width < 2 * changedAt)
+        || isInDoubt(width >= PATIENCE * changedAt)) {
       if (width >= (long) MAX_WIDENING * request.inView()) {
         return request.selected() > (long) SCAN_BUDGET * request.inView();
       }
