@@ -78,6 +78,7 @@ nav:
       - docs/operate/audit.md
       - docs/operate/backup.md
       - docs/operate/object-storage.md
+      - docs/operate/object-lock.md
       - docs/operate/encryption.md
       - docs/operate/copying.md
       - docs/operate/operations.md

@@ -193,8 +193,15 @@ s3:
   # Default: what the platform gives the pods, as for an annotated service account.
   existingSecret: ""
   roleArn: ""
+  # Or, for keys that are renewed, a secret whose entry "credentials" is a credentials file with the profile "default".
+  credentialsFileSecret: ""
   # A secret with the ca.crt of the endpoint.
   caSecret: ""
+  # The storage class of new objects, their server-side encryption (AES256, aws:kms or aws:kms:dsse), and its key.
+  # Default: the bucket's.
+  storageClass: ""
+  sse: ""
+  sseKmsKeyId: ""
 
 backup:
   enabled: true

@@ -52,8 +52,9 @@
 {{- end }}
 
 {{/*
-What a container needs to reach backups: "args" for the tools, "env", "mounts" and "volumes". Takes the chart's context
-as "top", the "name" of the values that have url and encryptionKeySecret, and the "claim" that counts without a url.
+What a container needs to reach backups: "args" for the tools, further "writeArgs" for tapdb backup, "env", "mounts" and
+"volumes". Takes the chart's context as "top", the "name" of the values that have url and encryptionKeySecret,
+and the "claim" that counts without a url.
 */}}
 {{- define "tapdb.store" -}}
 {{- $values := get .top.Values .name -}}
@@ -65,6 +66,15 @@ as "top", the "name" of the values that have url and encryptionKeySecret, and th
 {{- if and $url $s3.existingSecret $s3.roleArn -}}
 {{- fail "s3.existingSecret and s3.roleArn exclude each other" -}}
 {{- end -}}
+{{- if and $url $s3.credentialsFileSecret (or $s3.existingSecret $s3.roleArn) -}}
+{{- fail "s3.credentialsFileSecret excludes s3.existingSecret and s3.roleArn" -}}
+{{- end -}}
+writeArgs:
+  {{- range $option, $value := dict "storage-class" $s3.storageClass "sse" $s3.sse "sse-kms-key-id" $s3.sseKmsKeyId }}
+  {{- if and $url $value }}
+  - {{ printf "--s3-%s=%s" $option $value | quote }}
+  {{- end }}
+  {{- end }}
 args:
   - {{ print "--dir=" ($url | default "/backup/set") | replace "$" "$$" | quote }}
   {{- if $values.encryptionKeySecret }}
@@ -81,7 +91,10 @@ env:
   - {name: AWS_ACCESS_KEY_ID, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: AWS_ACCESS_KEY_ID}}}
   - {name: AWS_SECRET_ACCESS_KEY, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: AWS_SECRET_ACCESS_KEY}}}
   {{- end }}
-  {{- if or $s3.existingSecret $s3.roleArn }}
+  {{- if $s3.credentialsFileSecret }}
+  - {name: AWS_SHARED_CREDENTIALS_FILE, value: /etc/tapdb/s3-keys/credentials}
+  {{- end }}
+  {{- if or $s3.existingSecret $s3.roleArn $s3.credentialsFileSecret }}
   - {name: AWS_EC2_METADATA_DISABLED, value: "true"}
   {{- end }}
   {{- if $s3.roleArn }}
@@ -94,6 +107,9 @@ env:
 {{- $files := dict }}
 {{- with $values.encryptionKeySecret }}
 {{- $files = set $files "backup-key" (dict "secret" (dict "secretName" . "items" (list (dict "key" "key" "path" "key")))) }}
+{{- end }}
+{{- if and $url $s3.credentialsFileSecret }}
+{{- $files = set $files "s3-keys" (dict "secret" (dict "secretName" $s3.credentialsFileSecret "items" (list (dict "key" "credentials" "path" "credentials")))) }}
 {{- end }}
 {{- if and $url $s3.caSecret }}
 {{- $files = set $files "s3-ca" (dict "secret" (dict "secretName" $s3.caSecret "items" (list (dict "key" "ca.crt" "path" "ca.crt")))) }}

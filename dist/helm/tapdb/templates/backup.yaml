@@ -8,8 +8,9 @@
 {{- else }}
 {{- $claim := include "tapdb.backupClaim" . }}
 {{- $store := include "tapdb.store" (dict "top" . "name" "backup" "claim" $claim) | fromYaml }}
+{{- $into := concat $store.args ($store.writeArgs | default list) }}
 {{- $login := list (include "tapdb.uri" .) "--username=tapdb-backup" }}
-{{- $take := concat (list "tapdb" "backup") $login $store.args }}
+{{- $take := concat (list "tapdb" "backup") $login $into }}
 {{- $keep := list }}
 {{- if $backup.keepFor }}
 {{- $keep = list (print "--keep-for=" $backup.keepFor) }}
@@ -62,7 +63,7 @@ spec:
       app.kubernetes.io/component: follow
   template: {{- toYaml $pod | nindent 4 }}
 {{- else if or .Release.IsInstall (and (not $backup.url) (ne $phase "Bound")) }}
-{{- $command := concat (list "sh" "-c" (.Files.Get "files/first-backup.sh") "first-backup") $login $store.args $keep }}
+{{- $command := concat (list "sh" "-c" (.Files.Get "files/first-backup.sh") "first-backup") $login $into $keep }}
 {{- $pod := include "tapdb.jobPod" (merge (dict "command" $command) $job) }}
 ---
 # The first backup runs at once: many storage classes bind a claim only for a pod, and helm --wait waits for that.

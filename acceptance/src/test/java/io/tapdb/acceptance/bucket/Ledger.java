@@ -142,6 +142,12 @@ final class Ledger implements AutoCloseable {
     return moment;
   }
 
+  /** Stops writing, and notes the moment after the last step. */
+  Moment end() {
+    close();
+    return new Moment(nextMillisecond(), steps, scanBytes.size());
+  }
+
   /** The nodes are on this machine, so their entries have the times of this clock. */
   private static Instant nextMillisecond() {
     long next = System.currentTimeMillis() + 2;

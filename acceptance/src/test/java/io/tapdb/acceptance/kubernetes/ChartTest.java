@@ -149,6 +149,26 @@ class ChartTest {
         .isTrue();
   }
 
+  @Test
+  void allWhoUseS3GetItsKeysAndOnlyWritersItsStorageOptions() throws Exception {
+    Manifest objects =
+        programs.render(
+            "tls.mode=disabled,backup.url=s3://a,backup.follow.enabled=true,backup.drill.enabled=true,"
+                + "s3.credentialsFileSecret=renewed,s3.storageClass=STANDARD_IA,s3.sse=aws:kms,s3.sseKmsKeyId=k");
+
+    assertThat(pods(objects))
+        .filteredOn(pod -> pod.text("spec").contains("secretName=renewed"))
+        .allMatch(pod -> pod.text("spec").contains("AWS_SHARED_CREDENTIALS_FILE"))
+        .hasSize(3)
+        .filteredOn(
+            pod ->
+                pod.text("spec")
+                    .contains(
+                        "--s3-sse=aws:kms, --s3-sse-kms-key-id=k, --s3-storage-class=STANDARD_IA"))
+        .map(pod -> pod.text("spec/containers/0/name"))
+        .containsExactlyInAnyOrder("backup", "follow");
+  }
+
   /** Argo CD has no look-ups, creates a deleted job again, and prunes what Helm would keep. */
   @Test
   void argoCdNeitherRestoresNorDeletesTheBackups() throws Exception {

@@ -9,6 +9,7 @@ import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
 import com.google.crypto.tink.subtle.AesSiv;
 import io.tapdb.backup.source.FileSum;
 import io.tapdb.backup.source.StoredFile;
+import io.tapdb.backupstore.objects.ObjectHistory;
 import io.tapdb.backupstore.objects.ObjectStore;
 import io.tapdb.document.TapdbException;
 import java.io.FilterInputStream;
@@ -38,11 +39,16 @@ public final class EncryptedStore implements ObjectStore {
   private static final String HIDDEN = StoredFile.DIRECTORY + "/";
 
   private final ObjectStore store;
-  private final StreamingAead contents;
-  private final DeterministicAead names;
+  private volatile StreamingAead contents;
+  private volatile DeterministicAead names;
 
   public EncryptedStore(ObjectStore store, EncryptionKey key) {
     this.store = store;
+    use(key);
+  }
+
+  /** Has all further calls use that key. */
+  void use(EncryptionKey key) {
     try {
       contents =
           new AesGcmHkdfStreaming(
@@ -59,19 +65,26 @@ public final class EncryptedStore implements ObjectStore {
 
   @Override
   public boolean put(String name, Content content) throws IOException {
-    return store.put(
-        stored(name),
-        out -> {
-          try {
-            // closed only if all is written: closing marks the last segment
-            OutputStream sealing =
-                contents.newEncryptingStream(new StaysOpen(out), name.getBytes(UTF_8));
-            content.writeTo(sealing);
-            sealing.close();
-          } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException(impossible);
-          }
-        });
+    return store.put(stored(name), sealed(name, content));
+  }
+
+  @Override
+  public void overwrite(String name, Content content) throws IOException {
+    store.overwrite(stored(name), sealed(name, content));
+  }
+
+  private Content sealed(String name, Content content) {
+    return out -> {
+      try {
+        // closed only if all is written: closing marks the last segment
+        OutputStream sealing =
+            contents.newEncryptingStream(new StaysOpen(out), name.getBytes(UTF_8));
+        content.writeTo(sealing);
+        sealing.close();
+      } catch (GeneralSecurityException impossible) {
+        throw new IllegalStateException(impossible);
+      }
+    };
   }
 
   @Override
@@ -95,7 +108,30 @@ public final class EncryptedStore implements ObjectStore {
           long segments = Math.ceilDiv(entry.bytes(), SEGMENT_BYTES);
           long bytes = Math.max(0, entry.bytes() - HEADER_BYTES - segments * TAG_BYTES);
           if (name != null) {
-            each.accept(new Entry(name, bytes, entry.millis()));
+            each.accept(new Entry(name, bytes, entry.millis(), entry.archived()));
+          }
+        });
+  }
+
+  @Override
+  public boolean keepsVersions() {
+    return store.keepsVersions();
+  }
+
+  @Override
+  public void histories(String directory, String after, ObjectHistory.Visitor each)
+      throws IOException {
+    if (!directory.equals(StoredFile.DIRECTORY)) {
+      store.histories(directory, after, each);
+      return;
+    }
+    store.histories(
+        directory,
+        "",
+        history -> {
+          String name = revealed(history.name());
+          if (name != null && name.compareTo(after) > 0) {
+            each.visit(history.named(name));
           }
         });
   }

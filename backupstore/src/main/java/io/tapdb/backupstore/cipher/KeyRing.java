@@ -5,6 +5,7 @@ import io.tapdb.backupstore.objects.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +20,9 @@ import java.util.regex.Pattern;
  * so not even a server that ignores conditional writes can lose the key.
  */
 public final class KeyRing {
-  private static final String DIRECTORY = "keys";
+  /** Where the data key is stored. */
+  public static final String DIRECTORY = "keys";
+
   private static final int VERSION = 1;
 
   /** The version of the format, the number of the key, its fingerprint, and a random part. */
@@ -30,10 +33,11 @@ public final class KeyRing {
   private static final Comparator<Stored> CURRENT_FIRST =
       Comparator.comparingInt(Stored::number)
           .reversed()
-          .thenComparingLong(Stored::millis)
+          .thenComparingLong(each -> each.entry().millis())
           .thenComparing(Stored::path);
 
-  private record Stored(String path, int version, int number, String fingerprint, long millis) {}
+  record Stored(
+      String path, int version, int number, String fingerprint, ObjectStore.Entry entry) {}
 
   private final ObjectStore store;
 
@@ -46,7 +50,13 @@ public final class KeyRing {
     return !stored().isEmpty();
   }
 
-  private List<Stored> stored() throws IOException {
+  /** Whether an object of {@link #DIRECTORY} has the name of a data key. */
+  public static boolean isKey(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  /** The objects with a data key; the first one counts. */
+  List<Stored> stored() throws IOException {
     List<Stored> all = new ArrayList<>();
     for (ObjectStore.Entry each : store.list(DIRECTORY)) {
       Matcher name = NAME.matcher(each.name());
@@ -57,7 +67,7 @@ public final class KeyRing {
                 Integer.parseInt(name.group(1)),
                 Integer.parseInt(name.group(2)),
                 name.group(3),
-                each.millis()));
+                each));
       }
     }
     all.sort(CURRENT_FIRST);
@@ -65,16 +75,11 @@ public final class KeyRing {
   }
 
   /**
-   * The data key; empty if the directory is not encrypted.
+   * The data key in an object.
    *
-   * @throws IOException if the key is not that of the directory
+   * @throws IOException if the key is not that of the object
    */
-  public Optional<EncryptionKey> open(EncryptionKey key) throws IOException {
-    List<Stored> all = stored();
-    return all.isEmpty() ? Optional.empty() : Optional.of(open(all.getFirst(), key));
-  }
-
-  private EncryptionKey open(Stored current, EncryptionKey key) throws IOException {
+  EncryptionKey open(Stored current, EncryptionKey key) throws IOException {
     if (current.version() != VERSION) {
       throw new IOException(
           store.show("") + " is encrypted in a way that needs a later version of TapDB");
@@ -84,7 +89,10 @@ public final class KeyRing {
           "the key of --encryption-key-file is wrong: "
               + store.show("")
               + " is encrypted with another one"
-              + (current.number() > 1 ? ", and its key has been changed" : ""));
+              + (current.number() > 1
+                  ? ", and its key has been changed at "
+                      + Instant.ofEpochMilli(current.entry().millis())
+                  : ""));
     }
     try (InputStream in = new EncryptedStore(store, key).get(current.path())) {
       if (in == null) {

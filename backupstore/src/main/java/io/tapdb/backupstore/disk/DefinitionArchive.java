@@ -25,13 +25,15 @@ import java.util.zip.ZipOutputStream;
 public final class DefinitionArchive {
   static final String DIRECTORY = "definitions";
 
-  private static final Pattern NAME = Pattern.compile("\\d{9}-[0-9a-f-]{36}\\.zip");
+  static final Pattern NAME = Pattern.compile("\\d{9}-[0-9a-f-]{36}\\.zip");
   private static final int NUMBER_CHARS = 9;
 
   private final ObjectStore store;
+  private final Runnable afterPacking;
 
-  DefinitionArchive(ObjectStore store) {
+  DefinitionArchive(ObjectStore store, Runnable afterPacking) {
     this.store = store;
+    this.afterPacking = afterPacking;
   }
 
   private Optional<String> newest() throws IOException {
@@ -83,5 +85,6 @@ public final class DefinitionArchive {
         store.put(
             String.format(Locale.ROOT, "%s/%09d-%s.zip", DIRECTORY, last + 1, UUID.randomUUID()),
             archive::writeTo);
+    afterPacking.run();
   }
 }

@@ -4,14 +4,16 @@ package io.tapdb.backupstore.disk;
 import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.BackupDisk;
 import io.tapdb.backup.source.StoredFile;
-import io.tapdb.backupstore.cipher.EncryptedStore;
 import io.tapdb.backupstore.cipher.EncryptionKey;
+import io.tapdb.backupstore.cipher.KeyGuard;
 import io.tapdb.backupstore.cipher.KeyRing;
 import io.tapdb.backupstore.objects.Background;
 import io.tapdb.backupstore.objects.ObjectStore;
+import io.tapdb.backupstore.objects.VersionedStore;
 import io.tapdb.replica.port.NodeClock;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -24,6 +26,15 @@ public final class ObjectBackups {
   private static final ScheduledExecutorService RENEWALS =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("lease").factory());
+  private static final ScheduledExecutorService EXTENSIONS =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("object-lock").factory());
+
+  /** A quarter of the shortest retention that a bucket can have. */
+  private static final long EXTEND_SECONDS = Duration.ofHours(6).toSeconds();
+
+  /** By then a follower knows whether its bucket has versions. */
+  private static final long FIRST_EXTEND_SECONDS = 10;
 
   /** What a tool does with the backups. */
   public enum Use {
@@ -66,32 +77,49 @@ public final class ObjectBackups {
    * @param readsBack whether each backup reads the files that it shares with earlier ones
    */
   public BackupDirectory open(EncryptionKey key, Use use, boolean readsBack) throws IOException {
-    return directory(objects(key, use), use, readsBack);
+    if (use == Use.READ) {
+      new StoreSurvey(store, true, warn).warnOfTampering();
+    }
+    KeyGuard guard = guard(key, use);
+    if (use == Use.FOLLOW && store instanceof VersionedStore bucket) {
+      var unused =
+          EXTENSIONS.scheduleWithFixedDelay(
+              () -> LockExtension.run(bucket, objects(guard), warn),
+              FIRST_EXTEND_SECONDS,
+              EXTEND_SECONDS,
+              TimeUnit.SECONDS);
+    }
+    return directory(guard, use, readsBack);
   }
 
   /** The definitions in the store; see {@link #open} for the key. */
   public DefinitionArchive definitions(EncryptionKey key, Use use) throws IOException {
-    return new DefinitionArchive(objects(key, use));
+    KeyGuard guard = guard(key, use);
+    return new DefinitionArchive(objects(guard), () -> extendLocks(guard));
   }
 
-  private ObjectStore objects(EncryptionKey key, Use use) throws IOException {
+  private ObjectStore objects(KeyGuard guard) {
+    return guard == null ? store : guard.objects();
+  }
+
+  /** Opens the data key; null for a store that is not encrypted. */
+  private KeyGuard guard(EncryptionKey key, Use use) throws IOException {
     if (key == null) {
       requirePlain(store);
-      return store;
+      return null;
     }
-    Optional<EncryptionKey> data = keys.open(key);
-    if (data.isEmpty()) {
+    if (!keys.exists()) {
       requireEmpty();
       if (use != Use.READ) {
         create(key);
       }
-      data = keys.open(key);
+      if (!keys.exists()) {
+        throw new IOException(
+            store.show("")
+                + " has no backup: give the directory that tapdb backup --dir was given");
+      }
     }
-    if (data.isEmpty()) {
-      throw new IOException(
-          store.show("") + " has no backup: give the directory that tapdb backup --dir was given");
-    }
-    return new EncryptedStore(store, data.get());
+    return new KeyGuard(store, key, warn);
   }
 
   private void create(EncryptionKey key) throws IOException {
@@ -111,7 +139,7 @@ public final class ObjectBackups {
   }
 
   private void requireEmpty() throws IOException {
-    BackupDirectory plain = directory(store, Use.READ, false);
+    BackupDirectory plain = directory(null, Use.READ, false);
     boolean isUsed =
         !plain.names().isEmpty()
             || plain.hasUnfinished()
@@ -144,12 +172,15 @@ public final class ObjectBackups {
     return new IOException("another backup into " + store.show("") + " is in progress");
   }
 
-  private BackupDirectory directory(ObjectStore objects, Use use, boolean readsBack) {
-    boolean isPlain = !(objects instanceof EncryptedStore);
-    return new BackupDirectory(new ObjectDisk(objects, lease, () -> lock(use, isPlain), readsBack));
+  private BackupDirectory directory(KeyGuard guard, Use use, boolean readsBack) {
+    boolean reads = use == Use.READ;
+    StoreSurvey survey = new StoreSurvey(objects(guard), reads, warn);
+    ObjectDisk.Locking locking = () -> lock(use, guard, survey);
+    return new BackupDirectory(
+        new ObjectDisk(objects(guard), lease, locking, readsBack, survey, reads ? null : guard));
   }
 
-  private Closeable lock(Use use, boolean isPlain) throws IOException {
+  private Closeable lock(Use use, KeyGuard guard, StoreSurvey survey) throws IOException {
     if (!(use == Use.FOLLOW ? lease.tryTake() : lease.take(warn))) {
       return null;
     }
@@ -162,16 +193,32 @@ public final class ObjectBackups {
           lease.close();
         };
     try {
-      if (isPlain) {
+      if (guard == null) {
         // another tool may have given it a key meanwhile
         requirePlain(store);
       }
-    } catch (IOException encrypted) {
+      if (store.keepsVersions()) {
+        survey.warnOfTampering();
+        survey.findRewritten();
+      }
+    } catch (IOException unusable) {
       lock.close();
-      throw encrypted;
+      throw unusable;
     }
     discardUnfinished();
-    return lock;
+    return () -> {
+      lock.close();
+      if (use == Use.BACKUP) {
+        // also after a backup that has failed: the earlier ones are needed all the more
+        extendLocks(guard);
+      }
+    };
+  }
+
+  private void extendLocks(KeyGuard guard) {
+    if (store instanceof VersionedStore bucket && bucket.keepsVersions()) {
+      LockExtension.run(bucket, objects(guard), warn);
+    }
   }
 
   private void renew() {

@@ -3,7 +3,9 @@ package io.tapdb.backupstore.disk;
 
 import io.tapdb.backup.client.BackupDisk;
 import io.tapdb.backup.source.BackupFile;
+import io.tapdb.backup.source.FileSum;
 import io.tapdb.backup.source.StoredFile;
+import io.tapdb.backupstore.cipher.KeyGuard;
 import io.tapdb.backupstore.objects.Background;
 import io.tapdb.backupstore.objects.ObjectStore;
 import io.tapdb.engine.store.DamagedFileException;
@@ -12,7 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -27,8 +29,8 @@ import java.util.function.ObjLongConsumer;
  * each once, and moves several files at a time. Confined to one thread.
  */
 final class ObjectDisk implements BackupDisk {
-  private static final int DELETES_AT_ONCE = 8;
 
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final Executor READING_BACK =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("read-back").factory());
 
@@ -41,6 +43,8 @@ final class ObjectDisk implements BackupDisk {
   private final Lease lease;
   private final Locking locking;
   private final boolean readsBack;
+  private final StoreSurvey survey;
+  private final KeyGuard key;
   private final Scratches scratches = new Scratches();
   private final Uploads uploads;
   private final Downloads downloads;
@@ -51,12 +55,21 @@ final class ObjectDisk implements BackupDisk {
    * A directory whose lock is not taken yet.
    *
    * @param readsBack whether a backup reads the files that it shares with earlier ones
+   * @param key null if the store is not encrypted, or only read
    */
-  ObjectDisk(ObjectStore store, Lease lease, Locking locking, boolean readsBack) {
+  ObjectDisk(
+      ObjectStore store,
+      Lease lease,
+      Locking locking,
+      boolean readsBack,
+      StoreSurvey survey,
+      KeyGuard key) {
     this.store = store;
     this.lease = lease;
     this.locking = locking;
     this.readsBack = readsBack;
+    this.survey = survey;
+    this.key = key;
     this.uploads = new Uploads(store, scratches);
     this.downloads = new Downloads(store, scratches);
   }
@@ -76,6 +89,21 @@ final class ObjectDisk implements BackupDisk {
   @Override
   public void list(String directory, ObjLongConsumer<String> each) throws IOException {
     store.list(directory, entry -> each.accept(entry.name(), entry.bytes()));
+  }
+
+  @Override
+  public void listAll(String directory, Consumer<Listed> each) throws IOException {
+    survey.list(directory, each);
+  }
+
+  @Override
+  public List<String> hidden(String directory, String after) throws IOException {
+    return survey.hidden(directory, after);
+  }
+
+  @Override
+  public boolean refreshKey() throws IOException {
+    return key != null && key.refresh();
   }
 
   @Override
@@ -110,7 +138,8 @@ final class ObjectDisk implements BackupDisk {
   }
 
   /**
-   * A file is stored only after it has been verified, so one that is only shared can be trusted.
+   * A file is stored only after it has been verified, so one that is only shared can be trusted,
+   * unless it was written again.
    */
   @Override
   public CompletableFuture<Void> verify(StoredFile file, boolean beingRead) {
@@ -121,16 +150,20 @@ final class ObjectDisk implements BackupDisk {
     if (beingRead) {
       return downloads.verify(file);
     }
-    return readsBack
+    return readsBack || survey.isRewritten(file)
         ? CompletableFuture.runAsync(() -> readBack(file), READING_BACK)
         : CompletableFuture.completedFuture(null);
   }
 
-  /** The cipher notices any change. */
   private void readBack(StoredFile file) {
+    FileSum sum = new FileSum();
+    byte[] buffer = new byte[BUFFER_BYTES];
     try (InputStream in = store.get(file.path())) {
-      if (in == null || in.transferTo(OutputStream.nullOutputStream()) != file.bytes()) {
-        throw new DamagedFileException(file.name(), "it is missing or cut");
+      for (int read = in == null ? -1 : in.read(buffer); read >= 0; read = in.read(buffer)) {
+        sum.add(buffer, 0, read);
+      }
+      if (in == null || sum.bytes() != file.bytes() || !sum.text().equals(file.checksum())) {
+        throw new DamagedFileException(file.name(), "it is missing, cut or changed");
       }
     } catch (IOException unsound) {
       throw new UncheckedIOException(unsound);
@@ -166,24 +199,14 @@ final class ObjectDisk implements BackupDisk {
 
   @Override
   public void deleteLocked(List<String> names) throws IOException {
-    for (int from = 0; from < names.size(); from += DELETES_AT_ONCE) {
-      List<CompletableFuture<String>> some =
-          names.subList(from, Math.min(from + DELETES_AT_ONCE, names.size())).stream()
-              .map(name -> Background.start(() -> deleteIfLocked(name)))
-              .toList();
-      some.forEach(Background::awaitQuietly);
-      for (CompletableFuture<String> each : some) {
-        var unused = Background.await(each);
-      }
-    }
+    Background.forEach(names, this::deleteIfLocked);
   }
 
-  private String deleteIfLocked(String name) throws IOException {
+  private void deleteIfLocked(String name) throws IOException {
     if (!lease.isUnbroken()) {
       throw new IOException("this process was held up for so long that its lock has lapsed");
     }
     store.delete(name);
-    return name;
   }
 
   @Override
@@ -221,14 +244,14 @@ final class ObjectDisk implements BackupDisk {
 
     @Override
     public void finish(String name) {
-      var unused = uploads.start(name, null, content);
+      var unused = uploads.start(name, null, content, false);
       content = null;
     }
 
     @Override
     public void finish(StoredFile file) {
       finished = file;
-      finishing = uploads.start(file.path(), file, content);
+      finishing = uploads.start(file.path(), file, content, survey.isArchived(file));
       content = null;
     }
 

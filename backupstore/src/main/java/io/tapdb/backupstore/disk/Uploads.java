@@ -32,17 +32,24 @@ final class Uploads {
    * Begins to send a file, and takes over its scratch file.
    *
    * @param file what it is, if it is a file of a backup; otherwise null
+   * @param replaces whether an object of that name is of no use, even if it can be read now
    */
-  CompletableFuture<Boolean> start(String name, StoredFile file, Scratch content) {
+  CompletableFuture<Boolean> start(
+      String name, StoredFile file, Scratch content, boolean replaces) {
     long bytes = content.length();
-    running.add(new Running(Background.start(() -> send(name, file, content)), bytes));
+    running.add(new Running(Background.start(() -> send(name, file, content, replaces)), bytes));
     return running.getLast().done();
   }
 
-  private boolean send(String name, StoredFile file, Scratch content) throws IOException {
+  private boolean send(String name, StoredFile file, Scratch content, boolean replaces)
+      throws IOException {
     try {
       if (file != null) {
         content.verify(file);
+      }
+      if (replaces) {
+        store.overwrite(name, content::writeTo);
+        return true;
       }
       // it is there already if the reply to an earlier try was lost
       if (store.put(name, content::writeTo) || isStored(name, content)) {

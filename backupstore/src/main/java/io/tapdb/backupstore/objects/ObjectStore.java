@@ -24,8 +24,30 @@ public interface ObjectStore {
    *
    * @param name its name within the directory
    * @param millis when it was written, by the clock of the store
+   * @param archived whether its storage class needs a request to thaw it before it can be read
    */
-  record Entry(String name, long bytes, long millis) {}
+  record Entry(String name, long bytes, long millis, boolean archived) {
+    public Entry(String name, long bytes, long millis) {
+      this(name, bytes, millis, false);
+    }
+  }
+
+  /** The store lacks a feature, or withholds it. */
+  final class Unavailable extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean withheld;
+
+    public Unavailable(String message, boolean withheld, Throwable cause) {
+      super(message, cause);
+      this.withheld = withheld;
+    }
+
+    /** Whether the store may have the feature, but forbids it or fails at it. */
+    public boolean isWithheld() {
+      return withheld;
+    }
+  }
 
   /**
    * Stores an object.
@@ -36,7 +58,17 @@ public interface ObjectStore {
    */
   boolean put(String name, Content content) throws IOException;
 
-  /** Opens an object; null if there is none. */
+  /** Stores an archived object anew. A store with archives keeps the old one if that fails. */
+  default void overwrite(String name, Content content) throws IOException {
+    delete(name);
+    var unused = put(name, content);
+  }
+
+  /**
+   * Opens an object; null if there is none.
+   *
+   * @throws io.tapdb.document.TapdbException if it is archived and not thawed
+   */
   InputStream get(String name) throws IOException;
 
   /**
@@ -51,6 +83,22 @@ public interface ObjectStore {
     List<Entry> all = new ArrayList<>();
     list(directory, all::add);
     return all;
+  }
+
+  /** Whether a put or get has shown that the store keeps what is deleted or overwritten. */
+  default boolean keepsVersions() {
+    return false;
+  }
+
+  /**
+   * Lists the histories of a directory's objects, deleted ones too, by their stored names.
+   *
+   * @param after only names that sort after this one are wanted
+   * @throws Unavailable if the store does not tell
+   */
+  default void histories(String directory, String after, ObjectHistory.Visitor each)
+      throws IOException {
+    throw new Unavailable(show("") + " has no versions", false, null);
   }
 
   /** Deletes an object, if it exists. */

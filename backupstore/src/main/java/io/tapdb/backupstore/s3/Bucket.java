@@ -2,22 +2,40 @@
 package io.tapdb.backupstore.s3;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** What the requests to one place in S3 share. */
+/**
+ * What the requests to one place in S3 share.
+ *
+ * @param hasVersions whether an answer has named a version
+ */
 record Bucket(
     S3Address address,
     S3Client client,
     Requests requests,
     Part.Pool buffers,
-    boolean sendsChecksums) {
+    S3Storage storage,
+    AtomicBoolean hasVersions) {
   String name() {
     return address.bucket();
   }
 
   String key(String object) {
     return address.key(object);
+  }
+
+  /** What the keys of a directory's objects begin with. */
+  String prefixOf(String directory) {
+    return key(directory.isEmpty() ? "" : directory + "/");
+  }
+
+  /** Takes note of the version in an answer, which may have none. */
+  void saw(String version) {
+    if (version != null && !version.isEmpty() && !version.equals("null")) {
+      hasVersions.set(true);
+    }
   }
 
   /** Sends a request about an object, and repeats it if need be. */

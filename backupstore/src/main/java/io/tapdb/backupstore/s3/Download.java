@@ -14,21 +14,28 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 final class Download extends InputStream {
   private final Bucket bucket;
   private final String name;
+  private final String version;
   private final long length;
   private final String tag;
   private ResponseInputStream<GetObjectResponse> in;
   private long offset;
 
-  Download(Bucket bucket, String name) throws IOException {
+  /** Opens a version of an object, or the current one if that is null. */
+  Download(Bucket bucket, String name, String version) throws IOException {
     this.bucket = bucket;
     this.name = name;
+    this.version = version;
     this.in = bucket.send(name, s3 -> s3.getObject(request().build()));
     this.length = Objects.requireNonNullElse(in.response().contentLength(), -1L);
     this.tag = in.response().eTag();
+    bucket.saw(in.response().versionId());
   }
 
   private GetObjectRequest.Builder request() {
-    return GetObjectRequest.builder().bucket(bucket.name()).key(bucket.key(name));
+    return GetObjectRequest.builder()
+        .bucket(bucket.name())
+        .key(bucket.key(name))
+        .versionId(version);
   }
 
   @Override

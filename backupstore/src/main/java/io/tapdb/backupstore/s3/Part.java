@@ -2,6 +2,7 @@
 package io.tapdb.backupstore.s3;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.zip.CRC32;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /** The bytes of one request, in pages from a {@link Pool}. */
 final class Part {
@@ -69,6 +71,11 @@ final class Part {
   String checksum() {
     return Base64.getEncoder()
         .encodeToString(ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array());
+  }
+
+  /** Its MD5, likewise. */
+  String md5() throws IOException {
+    return Md5Utils.md5AsBase64(read());
   }
 
   /** The bytes for a request, which can be repeated. */

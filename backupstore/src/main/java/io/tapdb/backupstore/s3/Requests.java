@@ -4,12 +4,14 @@ package io.tapdb.backupstore.s3;
 import io.tapdb.backupstore.objects.Background;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -27,6 +29,16 @@ final class Requests {
   private static final Set<String> PASSING_CODES =
       Set.of("RequestTimeout", "BadDigest", "IncompleteBody", "OperationAborted", "InternalError");
 
+  private static final Set<String> STALE_CREDENTIALS =
+      Set.of(
+          "ExpiredToken",
+          "InvalidToken",
+          "InvalidTokenId",
+          "TokenRefreshRequired",
+          "InvalidAccessKeyId",
+          "SignatureDoesNotMatch");
+  private static final Pattern CHECKSUM = Pattern.compile("(?i)checksum|crc-?32|md5");
+
   /** A request that the server has refused. */
   static final class Refused extends IOException {
     private static final long serialVersionUID = 1L;
@@ -38,6 +50,23 @@ final class Requests {
       super(message, cause);
       this.status = cause.statusCode();
       this.code = codeOf(cause);
+    }
+
+    boolean isAbsent() {
+      return status == HttpURLConnection.HTTP_NOT_FOUND && !code.equals("NoSuchBucket");
+    }
+
+    boolean isForbidden() {
+      return status == HttpURLConnection.HTTP_FORBIDDEN;
+    }
+
+    /** Some servers send this code with the status 400. */
+    boolean isNotImplemented() {
+      return status == HttpURLConnection.HTTP_NOT_IMPLEMENTED || code.equals("NotImplemented");
+    }
+
+    boolean isAboutChecksum() {
+      return namesChecksum((S3Exception) getCause());
     }
   }
 
@@ -110,13 +139,26 @@ final class Requests {
     if (failure instanceof S3Exception refused) {
       return PASSING_STATUS.contains(refused.statusCode())
           || refused.isThrottlingException()
-          || PASSING_CODES.contains(codeOf(refused));
+          || PASSING_CODES.contains(codeOf(refused))
+          || (answered && canBeRenewed() && STALE_CREDENTIALS.contains(codeOf(refused)));
     }
     Throwable root = rootOf(failure);
     boolean isOfNetwork =
         root instanceof IOException
             && !(root instanceof FileSystemException || root instanceof SSLException);
     return answered || isOfNetwork || failure instanceof ApiCallAttemptTimeoutException;
+  }
+
+  /** Credentials from anywhere but the variables can change while the process runs. */
+  private boolean canBeRenewed() {
+    return settings.variable("AWS_ACCESS_KEY_ID").isEmpty();
+  }
+
+  private static boolean namesChecksum(S3Exception refused) {
+    return refused.awsErrorDetails() != null
+        && CHECKSUM
+            .matcher(codeOf(refused) + " " + refused.awsErrorDetails().errorMessage())
+            .find();
   }
 
   private String explain(Exception failure) {
@@ -128,7 +170,7 @@ final class Requests {
           + " answers "
           + (refused.statusCode() + " " + code).strip()
           + (text == null || text.isBlank() ? "" : " (" + text.strip() + ")")
-          + (code.isEmpty() ? meaning(refused.statusCode()) : advice(code));
+          + (code.isEmpty() ? meaning(refused.statusCode()) : advice(refused));
     }
     Throwable root = rootOf(failure);
     if (String.valueOf(failure.getMessage()).startsWith("Unable to load credentials from any")) {
@@ -162,12 +204,17 @@ final class Requests {
     };
   }
 
-  private static String advice(String code) {
-    return switch (code) {
+  private static String advice(S3Exception refused) {
+    return switch (codeOf(refused)) {
       case "NoSuchBucket" -> "; create the bucket first";
       case "InvalidAccessKeyId", "SignatureDoesNotMatch" -> "; check the access key and its secret";
       case "AuthorizationHeaderMalformed", "PermanentRedirect" -> "; check AWS_REGION";
-      default -> "";
+      case "ExpiredToken" -> "; renew the credentials";
+      case "BadDigest" -> "";
+      default ->
+          namesChecksum(refused)
+              ? "; if it refuses checksums, set AWS_REQUEST_CHECKSUM_CALCULATION=when_required"
+              : "";
     };
   }
 

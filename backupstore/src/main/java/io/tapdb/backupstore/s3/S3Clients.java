@@ -137,6 +137,7 @@ final class S3Clients {
             .overrideConfiguration(
                 all ->
                     all.apiCallAttemptTimeout(ATTEMPT)
+                        .addExecutionInterceptor(new RetentionChecksum())
                         .defaultProfileFile(files)
                         .defaultProfileName(profile));
     if (isPlain && settings.contentIsSealed()) {
@@ -218,6 +219,10 @@ final class S3Clients {
     if (settings.variable("AWS_WEB_IDENTITY_TOKEN_FILE").isPresent()) {
       return WebIdentityTokenFileCredentialsProvider.create();
     }
+    return new RenewedCredentials(this::profileFiles, profile, files, ofProfile());
+  }
+
+  private AwsCredentialsProvider ofProfile() throws IOException {
     if (profile.equals("default")) {
       return DefaultCredentialsProvider.builder().profileFile(files).build();
     }

@@ -15,10 +15,11 @@ import java.util.stream.Stream;
  * @param persists whether there is no such limit once the server has answered
  * @param contentIsSealed whether the objects are authenticated anyway, so that signing their
  *     content would add nothing
- * @param warn is told when requests begin to be repeated
+ * @param warn is told when requests begin to be repeated, and of what the server lacks
  */
 public record S3Settings(
     Map<String, String> environment,
+    S3Storage storage,
     Duration patience,
     boolean persists,
     boolean contentIsSealed,

@@ -2,6 +2,7 @@
 package io.tapdb.backupstore.s3;
 
 import io.tapdb.backupstore.objects.Background;
+import io.tapdb.backupstore.s3.UploadHeaders.Checksum;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
@@ -20,13 +22,15 @@ import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 final class Upload extends OutputStream {
   private final Bucket bucket;
   private final String name;
+  private final UploadHeaders headers;
   private final List<CompletableFuture<CompletedPart>> sent = new ArrayList<>();
   private Part part;
   private String id;
 
-  Upload(Bucket bucket, String name) {
+  Upload(Bucket bucket, String name, UploadHeaders headers) {
     this.bucket = bucket;
     this.name = name;
+    this.headers = headers;
     this.part = new Part(bucket.buffers());
   }
 
@@ -51,18 +55,17 @@ final class Upload extends OutputStream {
       }
     }
     if (id == null) {
-      ChecksumAlgorithm algorithm = bucket.sendsChecksums() ? ChecksumAlgorithm.CRC32 : null;
-      id =
-          bucket
-              .send(
-                  name,
-                  s3 ->
-                      s3.createMultipartUpload(
-                          of ->
-                              of.bucket(bucket.name())
-                                  .key(bucket.key(name))
-                                  .checksumAlgorithm(algorithm)))
-              .uploadId();
+      CreateMultipartUploadRequest begin =
+          CreateMultipartUploadRequest.builder()
+              .bucket(bucket.name())
+              .key(bucket.key(name))
+              .checksumAlgorithm(
+                  headers.checksum() == Checksum.CRC32 ? ChecksumAlgorithm.CRC32 : null)
+              .storageClass(bucket.storage().storageClass())
+              .serverSideEncryption(bucket.storage().encryption())
+              .ssekmsKeyId(bucket.storage().kmsKey())
+              .build();
+      id = bucket.send(name, s3 -> s3.createMultipartUpload(begin)).uploadId();
     }
     Part full = part;
     part = new Part(bucket.buffers());
@@ -72,7 +75,8 @@ final class Upload extends OutputStream {
             .key(bucket.key(name))
             .uploadId(id)
             .partNumber(sent.size() + 1)
-            .checksumCRC32(checksum(full))
+            .checksumCRC32(crc32(full))
+            .contentMD5(md5(full))
             .build();
     sent.add(Background.start(() -> send(request, full)));
   }
@@ -90,26 +94,34 @@ final class Upload extends OutputStream {
     }
   }
 
-  private String checksum(Part of) {
-    return bucket.sendsChecksums() ? of.checksum() : null;
+  private String crc32(Part of) {
+    return headers.checksum() == Checksum.CRC32 ? of.checksum() : null;
+  }
+
+  private String md5(Part of) throws IOException {
+    return headers.checksum() == Checksum.MD5 ? of.md5() : null;
   }
 
   /**
    * Makes the object exist.
    *
-   * @param ifAbsent whether the server is asked to refuse a name that is taken
+   * @param ifAbsent whether a server that can is asked to refuse a name that is taken
    */
   void finish(boolean ifAbsent) throws IOException {
-    String condition = ifAbsent ? "*" : null;
+    String condition = ifAbsent && headers.conditional() ? "*" : null;
     if (id == null) {
       PutObjectRequest request =
           PutObjectRequest.builder()
               .bucket(bucket.name())
               .key(bucket.key(name))
               .ifNoneMatch(condition)
-              .checksumCRC32(checksum(part))
+              .checksumCRC32(crc32(part))
+              .contentMD5(md5(part))
+              .storageClass(bucket.storage().storageClass())
+              .serverSideEncryption(bucket.storage().encryption())
+              .ssekmsKeyId(bucket.storage().kmsKey())
               .build();
-      var unused = bucket.send(name, s3 -> s3.putObject(request, part.body()));
+      bucket.saw(bucket.send(name, s3 -> s3.putObject(request, part.body())).versionId());
       return;
     }
     sendPart();

@@ -98,7 +98,7 @@ class EncryptedStoreTest extends ObjectStoreContract {
             .decode(
                 "KJ282vnSVFfyKhSgoLCljQI1Tj1dy+xM0XfOZs0B1hFIE7Ep4qc5bCUbJPdOkBbQ4xR7595IKhQmh11koWY9"));
 
-    EncryptedStore opened = new EncryptedStore(stored, new KeyRing(stored).open(key).orElseThrow());
+    ObjectStore opened = new KeyGuard(stored, key, warning -> {}).objects();
 
     assertThat(names(opened, "files")).containsExactly("name");
     assertThat(get(opened, "files/name")).asString(UTF_8).isEqualTo("content");

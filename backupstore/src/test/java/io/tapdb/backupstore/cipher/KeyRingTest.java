@@ -25,7 +25,7 @@ class KeyRingTest {
   private final EncryptionKey second = EncryptionKey.random();
 
   private String dataKey(EncryptionKey key) throws IOException {
-    return ring.open(key).orElseThrow().fingerprint();
+    return ring.open(ring.stored().getFirst(), key).fingerprint();
   }
 
   @Test
@@ -55,11 +55,11 @@ class KeyRingTest {
   @Test
   void aWrongKeyIsToldFromADamagedObject() throws IOException {
     ring.create(first);
-    assertThatThrownBy(() -> ring.open(second)).hasMessageContaining("is wrong");
+    assertThatThrownBy(() -> dataKey(second)).hasMessageContaining("is wrong");
 
     String name = "keys/" + names(store, "keys").getFirst();
     store.replace(name, Arrays.copyOf(get(store, name), 60));
-    assertThatThrownBy(() -> ring.open(first)).hasMessageContaining(name + " is damaged");
+    assertThatThrownBy(() -> dataKey(first)).hasMessageContaining(name + " is damaged");
   }
 
   @Test
@@ -74,7 +74,7 @@ class KeyRingTest {
 
     assertThat(dataKey(second)).isEqualTo(data);
     assertThat(names(store, "keys")).hasSize(1);
-    assertThatThrownBy(() -> ring.open(first)).hasMessageContaining("its key has been changed");
+    assertThatThrownBy(() -> dataKey(first)).hasMessageContaining("its key has been changed");
   }
 
   @Test
@@ -82,7 +82,7 @@ class KeyRingTest {
     ring.create(first);
     store.refusesDeletes = true;
     assertThat(ring.change(first, second)).get().asString().contains("access denied");
-    assertThatThrownBy(() -> ring.open(first)).hasMessageContaining("is wrong");
+    assertThatThrownBy(() -> dataKey(first)).hasMessageContaining("is wrong");
 
     store.refusesDeletes = false;
     assertThat(ring.change(first, second)).isEmpty();
@@ -104,6 +104,6 @@ class KeyRingTest {
   @Test
   void aLaterFormatIsRefused() {
     store.replace("keys/v2-000001-0123456789abcdef-0123456789abcdef", new byte[1]);
-    assertThatThrownBy(() -> ring.open(first)).hasMessageContaining("needs a later version");
+    assertThatThrownBy(() -> dataKey(first)).hasMessageContaining("needs a later version");
   }
 }

@@ -26,7 +26,9 @@ class ObjectDiskTest {
   private final Machines machines = new Machines();
   private final HeapStore store = machines.store;
   private final Lease lease = machines.lease();
-  private final ObjectDisk disk = new ObjectDisk(store, lease, () -> lease, false);
+  private final ObjectDisk disk =
+      new ObjectDisk(
+          store, lease, () -> lease, false, new StoreSurvey(store, false, warning -> {}), null);
 
   private StoredFile send(String name, byte[] content) throws IOException {
     StoredFile file = new StoredFile(StoredFile.BASE, name, content.length, "0".repeat(16));

@@ -38,6 +38,9 @@ final class FakeS3 implements AutoCloseable {
 
   final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
 
+  /** The storage class that all objects are listed with. */
+  volatile String storageClass = "STANDARD";
+
   /** The keys of unfinished multipart uploads, by their ids. */
   final Map<String, String> uploads = new ConcurrentHashMap<>();
 
@@ -154,6 +157,7 @@ final class FakeS3 implements AutoCloseable {
               "Contents",
               tag("Key", key)
                   + tag("Size", objects.get(key).length)
+                  + tag("StorageClass", storageClass)
                   + tag("LastModified", Instant.EPOCH)));
     }
     if (keys.size() > PAGE) {

@@ -47,7 +47,13 @@ class RealServersTest {
     protected ObjectStore store() throws IOException {
       return S3Store.open(
           S3Address.parse(S3Server.location("a b+c/" + UUID.randomUUID())),
-          new S3Settings(server.environment(), Duration.ofMinutes(1), false, true, warning -> {}));
+          new S3Settings(
+              server.environment(),
+              S3Storage.DEFAULT,
+              Duration.ofMinutes(1),
+              false,
+              true,
+              warning -> {}));
     }
 
     @Override

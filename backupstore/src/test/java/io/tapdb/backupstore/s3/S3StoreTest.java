@@ -4,8 +4,14 @@ package io.tapdb.backupstore.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.Headers;
+import io.tapdb.backupstore.objects.Background;
+import io.tapdb.backupstore.objects.ObjectHistory;
 import io.tapdb.backupstore.objects.ObjectStore;
 import io.tapdb.backupstore.objects.ObjectStoreContract;
+import io.tapdb.backupstore.objects.VersionedStore;
+import io.tapdb.document.TapdbException;
+import io.tapdb.testkit.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,8 +21,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +41,7 @@ class S3StoreTest extends ObjectStoreContract {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private Duration patience = Duration.ofMinutes(2);
   private boolean sealed = true;
+  private S3Storage storage = S3Storage.DEFAULT;
   private FakeS3 s3;
 
   @BeforeEach
@@ -51,10 +60,10 @@ class S3StoreTest extends ObjectStoreContract {
     assertThat(warnings + " " + s3.headers).doesNotContain(SECRET);
   }
 
-  private ObjectStore store(String address) throws IOException {
+  private S3Store store(String address) throws IOException {
     return S3Store.open(
         S3Address.parse(address),
-        new S3Settings(environment, patience, false, sealed, warnings::add));
+        new S3Settings(environment, storage, patience, false, sealed, warnings::add));
   }
 
   @Override
@@ -148,6 +157,109 @@ class S3StoreTest extends ObjectStoreContract {
     assertThat(get(store, "b")).isEqualTo(bytes(10));
   }
 
+  /** Has the uploads with certain headers refused. */
+  private void refusePuts(String code, Predicate<Headers> refused) {
+    s3.fault =
+        exchange ->
+            exchange.getRequestMethod().equals("PUT") && refused.test(exchange.getRequestHeaders())
+                ? new FakeS3.Refusal(400, code)
+                : null;
+  }
+
+  @Test
+  void headersThatAServerRefusesWith400AreLeftOutFromThenOn() throws IOException {
+    ObjectStore store = store();
+    refusePuts("NotImplemented", sent -> sent.containsKey("If-None-Match"));
+    assertThat(put(store, "a", bytes(10))).isTrue();
+    assertThat(s3.headers.getLast()).containsKey("X-amz-checksum-crc32");
+
+    refusePuts(
+        "NotImplemented",
+        sent -> sent.containsKey("If-None-Match") || sent.containsKey("x-amz-checksum-crc32"));
+    assertThat(put(store, "b", bytes(10))).isTrue();
+    assertThat(put(store, "c", bytes(10))).isTrue();
+    assertThat(s3.headers).hasSize(5);
+    assertThat(warnings).singleElement().asString().contains("AWS_REQUEST_CHECKSUM_CALCULATION");
+
+    refusePuts("UnknownChecksum", sent -> true);
+    assertThatThrownBy(() -> put(store, "d", bytes(10)))
+        .hasMessageContaining("AWS_REQUEST_CHECKSUM_CALCULATION");
+  }
+
+  @Test
+  void aLockedBucketOnAServerWithoutCrc32GetsMd5() throws IOException {
+    refusePuts(
+        "InvalidRequest",
+        sent -> !sent.containsKey("Content-MD5") || sent.keySet().toString().contains("checksum"));
+    for (String setting : List.of("when_supported", "when_required")) {
+      environment.put("AWS_REQUEST_CHECKSUM_CALCULATION", setting);
+      S3Store store = store("s3://bucket/" + setting);
+      assertThat(put(store, "a", new byte[] {'a'})).isTrue();
+      assertThat(lastHeader("Content-MD5")).contains("DMF1ucDxtqgxw5niaXcmYQ==");
+      assertThat(put(store, "b", bytes(11 << 20))).isTrue();
+      store.retain(
+          new ObjectHistory.Version("a", "1", "", 1, 0, false),
+          new VersionedStore.Retention("COMPLIANCE", 1000));
+    }
+  }
+
+  @Test
+  void smallAndLargeObjectsGetTheStorageClassAndTheEncryption() throws IOException {
+    storage = new S3Storage("STANDARD_IA", "aws:kms", "alias/backups");
+    for (int length : List.of(10, 11 << 20)) {
+      s3.headers.clear();
+      put(store(), "of" + length, bytes(length));
+      assertThat(s3.headers.getFirst())
+          .containsEntry("X-amz-storage-class", List.of("STANDARD_IA"))
+          .containsEntry("X-amz-server-side-encryption", List.of("aws:kms"))
+          .containsEntry("X-amz-server-side-encryption-aws-kms-key-id", List.of("alias/backups"));
+    }
+  }
+
+  @Test
+  void anArchivedObjectIsListedAndRefusedAsSuch() throws IOException {
+    ObjectStore store = store();
+    put(store, "a", bytes(10));
+    s3.storageClass = "GLACIER_IR";
+    assertThat(store.list("").getFirst().archived()).isFalse();
+    s3.storageClass = "DEEP_ARCHIVE";
+    assertThat(store.list("").getFirst().archived()).isTrue();
+    refuse(1, 403, "InvalidObjectState");
+    assertThatThrownBy(() -> store.get("a"))
+        .isInstanceOf(TapdbException.class)
+        .hasMessageContaining("is archived");
+
+    refusePuts("QuotaExceeded", sent -> true);
+    assertThatThrownBy(() -> store.overwrite("a", out -> out.write(1)))
+        .hasMessageContaining("Quota");
+    assertThat(get(store, "a")).isEqualTo(bytes(10));
+    s3.fault = exchange -> null;
+    store.overwrite("a", out -> out.write(1));
+    assertThat(get(store, "a")).containsExactly(1);
+  }
+
+  @Test
+  void renewedKeysAreReadAndWaitedFor() throws IOException {
+    String keys = "[night]\naws_secret_access_key = " + SECRET + "\naws_access_key_id = ";
+    Path file = Files.writeString(directory.resolve("credentials"), keys + "first");
+    environment.keySet().removeIf(name -> name.contains("ACCESS_KEY"));
+    environment.putAll(
+        Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString(), "AWS_PROFILE", "night"));
+    ObjectStore store = store();
+    assertThat(store.list("")).isEmpty();
+    for (String halfWritten : List.of("", "[nig", "[night]\naws_access_key_id = second")) {
+      Files.writeString(file, halfWritten);
+      assertThat(store.list("")).isEmpty();
+      assertThat(lastHeader("Authorization")).contains("=first/");
+    }
+
+    refusePuts("ExpiredToken", sent -> !sent.getFirst("Authorization").contains("=second/"));
+    CompletableFuture<Boolean> waiting = Background.start(() -> put(store, "a", bytes(10)));
+    Eventually.until(() -> !warnings.isEmpty() || waiting.isDone());
+    Files.writeString(file, keys + "second");
+    assertThat(Background.await(waiting)).isTrue();
+  }
+
   @Test
   void onlyTheUnfinishedUploadsOfTheDirectoryAreDiscarded() throws IOException {
     s3.uploads.putAll(Map.of("1", "p/files/a", "2", "p/files/b/c", "3", "q/files/a"));
@@ -188,7 +300,8 @@ class S3StoreTest extends ObjectStoreContract {
             "AWS_PROFILE",
             "night"));
     assertThat(
-            new S3Clients(new S3Settings(environment, patience, false, true, warnings::add))
+            new S3Clients(
+                    new S3Settings(environment, storage, patience, false, true, warnings::add))
                 .endpoint())
         .contains(URI.create(s3.endpoint()));
 

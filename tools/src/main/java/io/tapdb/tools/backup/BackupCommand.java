@@ -76,6 +76,8 @@ public final class BackupCommand implements Callable<Integer> {
       description = "leaves the files of search indexes out; a restored node builds them")
   private boolean noSearchFiles;
 
+  @Mixin private BucketOptions.Writing bucket;
+
   @Mixin private Remote remote;
 
   @Option(
@@ -94,7 +96,7 @@ public final class BackupCommand implements Callable<Integer> {
         interval != null && (interval < 1 || interval > MAX_INTERVAL),
         "--follow-interval must be from 1 to " + MAX_INTERVAL + " seconds, not " + interval);
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
-    Place place = dir.with(key);
+    Place place = bucket.applyTo(dir.with(key));
     if (action.isPresent()) {
       refuseIf(
           remote.isGiven() || follow || fullSpeed || newKey != null || parts.areGiven(),

@@ -9,8 +9,10 @@ import io.tapdb.backupstore.disk.ObjectBackups.Use;
 import io.tapdb.backupstore.objects.DirectoryStore;
 import io.tapdb.backupstore.objects.DirectorySync;
 import io.tapdb.backupstore.objects.ObjectStore;
+import io.tapdb.backupstore.objects.VersionedStore;
 import io.tapdb.backupstore.s3.S3Address;
 import io.tapdb.backupstore.s3.S3Settings;
+import io.tapdb.backupstore.s3.S3Storage;
 import io.tapdb.backupstore.s3.S3Store;
 import io.tapdb.engine.io.FileTrees;
 import io.tapdb.server.process.SystemClock;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -35,16 +38,29 @@ public final class Place {
   private final Path path;
   private final S3Address address;
   private final EncryptionKey key;
+  private final S3Storage storage;
+  private final Function<VersionedStore, ObjectStore> view;
 
-  private Place(Path path, S3Address address, EncryptionKey key) {
+  private Place(Path path, S3Address address) {
+    this(path, address, null, S3Storage.DEFAULT, bucket -> bucket);
+  }
+
+  private Place(
+      Path path,
+      S3Address address,
+      EncryptionKey key,
+      S3Storage storage,
+      Function<VersionedStore, ObjectStore> view) {
     this.path = path;
     this.address = address;
     this.key = key;
+    this.storage = storage;
+    this.view = view;
   }
 
   /** A directory of this machine that is not encrypted. */
   public static Place of(Path directory) {
-    return new Place(directory, null, null);
+    return new Place(directory, null);
   }
 
   /** Reads the value of {@code --dir}. */
@@ -53,7 +69,7 @@ public final class Place {
     public Place convert(String text) {
       try {
         if (S3Address.isMeantBy(text)) {
-          return new Place(null, S3Address.parse(text), null);
+          return new Place(null, S3Address.parse(text));
         }
         if (URL.matcher(text).matches()) {
           throw new IllegalArgumentException(
@@ -86,7 +102,17 @@ public final class Place {
 
   /** The same place with a key, or without one if that is null. */
   Place with(EncryptionKey given) {
-    return new Place(path, address, given);
+    return new Place(path, address, given, storage, view);
+  }
+
+  /** The same place, whose new objects are kept in that way. */
+  Place storing(S3Storage wanted) {
+    return new Place(path, address, key, wanted, view);
+  }
+
+  /** The same place, whose bucket is read through a view. */
+  Place seenAs(Function<VersionedStore, ObjectStore> wanted) {
+    return new Place(path, address, key, storage, wanted);
   }
 
   /** The directory, if it is one of this machine. */
@@ -168,9 +194,11 @@ public final class Place {
   private ObjectStore store(Use use, Consumer<String> warn) throws IOException {
     return path != null
         ? new DirectoryStore(path, new DirectorySync(warn))
-        : S3Store.open(
-            address,
-            new S3Settings(System.getenv(), PATIENCE, use == Use.FOLLOW, key != null, warn));
+        : view.apply(
+            S3Store.open(
+                address,
+                new S3Settings(
+                    System.getenv(), storage, PATIENCE, use == Use.FOLLOW, key != null, warn)));
   }
 
   @Override

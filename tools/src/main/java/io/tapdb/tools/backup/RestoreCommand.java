@@ -117,6 +117,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--no-progress", description = "prints a line every second instead of a bar")
   private boolean noProgress;
 
+  @Mixin private BucketOptions.Reading bucket;
+
   @Mixin private IntoSet intoSet;
 
   @Mixin private Remote remote;
@@ -151,7 +153,7 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Terminal terminal = Terminal.of(spec.commandLine(), noProgress);
     refuseIf(json && !drill && !spans, "--json goes only with --drill or --spans");
-    dir = dir == null ? null : dir.with(key);
+    dir = bucket.applyTo(dir == null ? null : dir.with(key));
     IntoSet.Common common = new IntoSet.Common(remote, dir, this::planner, drop, noExpiry);
     if (intoSet.isDump(dir)) {
       fromDump(common, terminal);
@@ -242,8 +244,10 @@ public final class RestoreCommand implements Callable<Integer> {
     CommandLine.ParseResult given = spec.commandLine().getParseResult();
     refuseIf(remote.isGiven(), option + " needs no server, so give no URI");
     for (CommandLine.Model.OptionSpec each : given.matchedOptions()) {
-      // the key goes with whatever reads a directory
-      String name = each.longestName().replace("--encryption-key-file", "--dir");
+      // these go with whatever reads a directory
+      String name =
+          each.longestName()
+              .replaceAll("--encryption-key-file|--bucket-at|--with-later-oplog", "--dir");
       refuseIf(
           !name.equals(option) && !List.of(others).contains(name),
           name + " does not go with " + option);
