@@ -73,6 +73,7 @@ public final class HealthCheck {
     warnings.addAll(IssuerFindings.of(access.settings()));
     warnings.addAll(compared.warnings());
     warnings.addAll(SearchFindings.of(data.engine().search().summary()));
+    warnings.addAll(SearchFindings.ofLeftOut(data.engine().search().summary()));
     ProcessRemedies remedies = new ProcessRemedies(process.deployment().runBy());
     findings.replaceAll(remedies::addTo);
     warnings.replaceAll(remedies::addTo);

@@ -4,8 +4,10 @@ package io.tapdb.commands.health;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Json;
 import io.tapdb.engine.searchindex.IndexGap;
 import io.tapdb.engine.searchindex.IndexSummary;
+import io.tapdb.engine.searchindex.LeftOut;
 import io.tapdb.engine.searchindex.Recall;
 import io.tapdb.engine.searchindex.SearchSummary;
 import io.tapdb.replica.health.Finding;
@@ -38,6 +40,34 @@ final class SearchFindings {
     List<Doc> indexes = named.stream().map(SearchFindings::figures).toList();
     Doc facts = new DocWriter().put("host", host).putDocs("indexes", indexes).build();
     return Optional.of(new Finding(REBUILDING, text, facts));
+  }
+
+  /** One warning for each index that lacks fields of existing documents. */
+  static List<Finding> ofLeftOut(SearchSummary summary) {
+    return summary.each().stream()
+        .filter(index -> index.serving().leftOut().documents() > 0)
+        .limit(MAX_NAMED)
+        .map(SearchFindings::leftOut)
+        .toList();
+  }
+
+  private static Finding leftOut(IndexSummary index) {
+    String name = index.serving().index().name();
+    LeftOut leftOut = index.serving().leftOut();
+    Doc example = leftOut.examples().getFirst();
+    Doc field = example.get("fields").doc().documents().getFirst();
+    return new Finding(
+        "searchFieldsLeftOut",
+        ("the search index '" + name + "' of " + index.collection() + " leaves out fields of ")
+            + (leftOut.documents() == 1 ? "one document" : leftOut.documents() + " documents")
+            + (", such as " + Json.write(field.get("path")))
+            + (" of _id " + Json.write(example.get("_id")))
+            + (": " + field.get("reason").string() + ". Searches take those fields as missing"),
+        new DocWriter()
+            .put("ns", index.collection().toString())
+            .put("index", name)
+            .copyAll(leftOut.describe())
+            .build());
   }
 
   private static String name(IndexGap gap) {

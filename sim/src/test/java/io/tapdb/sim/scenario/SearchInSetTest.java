@@ -102,6 +102,27 @@ class SearchInSetTest {
 
   @Test
   @Tag("full")
+  void aFieldThatIsLeftOutIsReportedWithItsIdUntilItsDocumentGoes() {
+    try (TestSet set = indexed(1)) {
+      set.primary().ok("{insert: 'c', documents: [{_id: 'odd', " + "k".repeat(1001) + ": 1}]}");
+      set.advance(10_000);
+      set.member(0).kill();
+      set.member(0).restart();
+      set.advance(10_000);
+      assertThat(set.ok("admin", "{replSetHealth: 1}").get("warnings").toString())
+          .contains("searchFieldsLeftOut", "one document", "odd", "too long");
+      assertThat(rows(set.primary(), "c", "{$listSearchIndexes: {}}").toString()).contains("odd");
+
+      set.primary().ok("{delete: 'c', deletes: [{q: {_id: 'odd'}, limit: 1}]}");
+      set.advance(5000);
+      assertThat(set.ok("admin", "{replSetHealth: 1}").toString()).doesNotContain("LeftOut");
+      assertThat(rows(set.primary(), "c", "{$listSearchIndexes: {}}").toString())
+          .doesNotContain("odd");
+    }
+  }
+
+  @Test
+  @Tag("full")
   void anIndexNeedsItsLevelOnAllMembersAndAMistakeDoesNotRaiseIt() {
     try (TestSet set = TestSet.of(3).initiate("priority: 0")) {
       TestMember primary = set.primary();
