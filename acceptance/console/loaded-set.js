@@ -102,6 +102,13 @@ export class LoadedSet {
     await this.admin.command({ runJob: MARKUP }).catch(() => "it is meant to fail");
   }
 
+  /** Creates a search index, and searches one that does not exist. */
+  async indexForSearch() {
+    const products = await this.shop.createCollection("products");
+    await products.createSearchIndex({ name: MARKUP, definition: { mappings: { dynamic: true } } });
+    await products.aggregate([{ $search: { index: "mistyped", exists: { path: "a" } } }]).toArray();
+  }
+
   async #load() {
     const orders = this.shop.collection("ORDERS");
     for (; this.#running; await setTimeout(100)) {

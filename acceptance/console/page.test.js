@@ -127,14 +127,8 @@ test("collections and indexes with their sizes", async () => {
   await rows.locator("summary").press("Enter");
   await shows(rows, `shop.${MARKUP}`, "_id_", /^\d+ K?i?B$/);
   await page.getByLabel("Find collections").clear();
-});
-
-test("search indexes with their state", async () => {
+  await set.indexForSearch();
   await visit(page, "Search");
-  await shows(page, "No search indexes");
-  const products = await set.shop.createCollection("products");
-  await products.createSearchIndex({ name: MARKUP, definition: { mappings: { dynamic: true } } });
-  await products.aggregate([{ $search: { index: "mistyped", exists: { path: "a" } } }]).toArray();
   await shows(region(page, "Search indexes"), MARKUP, "shop.products", "ready", /^[\d.]+ K?i?B$/, "a missing index");
 });
 

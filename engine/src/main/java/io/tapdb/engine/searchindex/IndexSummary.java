@@ -59,8 +59,14 @@ public record IndexSummary(Namespace collection, List<VersionStatus> versions) {
     return versions.stream().mapToLong(VersionStatus::lagSeconds).max().orElseThrow();
   }
 
+  boolean hasLowRecall() {
+    Recall recall = serving().recall();
+    return recall != null && recall.isLow();
+  }
+
   /** Its row in {@code serverStatus}. */
   Doc row() {
+    Recall recall = serving().recall();
     return new DocWriter()
         .put("ns", collection.toString())
         .put("name", newest().index().name())
@@ -71,6 +77,8 @@ public record IndexSummary(Namespace collection, List<VersionStatus> versions) {
         .put("diskBytes", diskBytes())
         .put("segments", serving().segments())
         .put("lagSeconds", lagSeconds())
+        .put("recall", recall == null ? Value.MISSING : Value.of(recall.value()))
+        .put("recallIsLow", hasLowRecall() ? Value.TRUE : Value.MISSING)
         .put("incompleteDocuments", serving().leftOut().documents())
         .build();
   }

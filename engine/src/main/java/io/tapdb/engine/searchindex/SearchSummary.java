@@ -93,11 +93,11 @@ public record SearchSummary(
         .put("lagSeconds", lagSeconds);
   }
 
-  /** Writes a row for each index: first those in the worst state, then the largest. */
+  /** Writes a row for each index: first those in trouble, then the largest. */
   public void writeEach(DocWriter into) {
     Comparator<IndexSummary> order =
         Comparator.comparing(IndexSummary::state)
-            .thenComparing(index -> index.lagSeconds() >= OVERLOAD_SECONDS)
+            .thenComparing(index -> index.lagSeconds() >= OVERLOAD_SECONDS || index.hasLowRecall())
             .thenComparingLong(IndexSummary::diskBytes)
             .reversed();
     into.putDocs("all", each.stream().sorted(order).limit(MAX_ROWS).map(IndexSummary::row).toList())

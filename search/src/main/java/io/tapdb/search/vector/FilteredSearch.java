@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.search.SearchScope;
+import io.tapdb.document.search.SearchTrace;
 import io.tapdb.document.search.vector.Nearest;
 import io.tapdb.document.search.vector.VectorField;
 import io.tapdb.search.cost.MeteredSearcher;
@@ -37,6 +38,10 @@ final class FilteredSearch implements AutoCloseable {
   private final MeteredSearcher searcher;
   private final QueryMemory.Part memory;
   private final int documents;
+
+  /** Null unless the search is explained. */
+  private final SearchTrace trace;
+
   private final List<SplitFilter> filters = new ArrayList<>();
   private final SearchEffort effort;
   private long bytes;
@@ -62,6 +67,7 @@ final class FilteredSearch implements AutoCloseable {
   FilteredSearch(VectorField field, Nearest nearest, MeteredSearcher searcher, SearchScope scope) {
     this.nearest = nearest;
     this.searcher = searcher;
+    this.trace = scope.trace();
     this.memory = scope.operation().queryMemory().part("a vector search");
     this.effort = new SearchEffort(field, searcher.cost().meter(), more -> hold(bytes + more));
     this.search = new SegmentSearch(field, nearest.vector(), searcher.getIndexReader(), effort);
@@ -83,7 +89,7 @@ final class FilteredSearch implements AutoCloseable {
   }
 
   /** The way that the search has taken so far, as {@code explain} shows it. */
-  Doc way() {
+  private Doc way() {
     DocWriter way = new DocWriter().put("filter", filtering.word).put("rounds", rounds);
     effort.write(way);
     return way.build();
@@ -205,5 +211,8 @@ final class FilteredSearch implements AutoCloseable {
   @Override
   public void close() {
     memory.close();
+    if (trace != null) {
+      trace.vectorSearch(nearest.path(), way());
+    }
   }
 }

@@ -191,4 +191,15 @@ class SearchDiagnosisTest {
 
     assertThat(indexes()).isEmpty();
   }
+
+  @Test
+  void explainShowsTheWayOfAVectorSearch() {
+    Doc search =
+        searches("c", NEAR.replace("limit", "filter: {_id: 2}, limit"), "queryPlanner").getFirst();
+
+    Doc way = search.get("vectorSearches").doc().documents().getFirst();
+    assertThat(way.get("filter").string()).isEqualTo("ordinaryIndex");
+    assertThat(way.get("graphSearches").int32()).isZero();
+    assertThat(way.get("comparisons").int64()).isEqualTo(1);
+  }
 }

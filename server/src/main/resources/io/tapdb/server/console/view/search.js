@@ -15,7 +15,8 @@ const indexes = (rows) =>
       h("strong", {}, index.name),
       note(joined(index.ns, index.type, plural(index.segments, "segment"))),
       note(index.message),
-      index.incompleteDocuments > 0 && badge("warn", `lacks fields of ${plural(index.incompleteDocuments, "document")}`),
+      index.incompleteDocuments > 0 &&
+        badge("warn", `lacks fields of ${plural(index.incompleteDocuments, "document")}`),
     ],
     State: (index) => badge(...stateOf(index)),
     "On disk": (index) => bytes(index.diskBytes),
@@ -37,7 +38,9 @@ export const searchView = {
           ? [firstOf(choices, "search indexes", searchIndexes.all, 20, indexes), omitted(searchIndexes.omitted)]
           : empty("No search indexes", "The shell's createSearchIndex() defines one for $search or $vectorSearch."),
         search.queriesWithoutIndex > 0 &&
-          note(`Searches of a missing index since the start: ${count(search.queriesWithoutIndex)}. The log has the names.`),
+          note(
+            `Searches of a missing index since the start: ${count(search.queriesWithoutIndex)}. The log has the names.`,
+          ),
       ]),
     ),
 };
