@@ -62,6 +62,7 @@ final class Drill {
       DataDirectory data = DataDirectory.open(directory.path(), ServerOptions.ROCKSDB);
       Restoration.Result result = restoring.rehearse(data, new Comparing(plan, directory));
       report.restored(result.content(), System.nanoTime() - begun);
+      restoring.leftOut().forEach(report::warn);
       validate(directory);
     }
   }

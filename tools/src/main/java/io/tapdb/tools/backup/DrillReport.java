@@ -76,6 +76,10 @@ final class DrillReport {
             + (errors.isEmpty() ? "no damage" : HumanReadable.count(errors.size(), "problem")));
   }
 
+  void warn(String warning) {
+    warnings.add(warning);
+  }
+
   void failed(String problem) {
     problems.add(problem);
   }

@@ -32,6 +32,7 @@ final class Restoring {
   private final RestorePlan plan;
   private final Terminal terminal;
   private final List<String> remarks = new ArrayList<>();
+  private final List<String> leftOut = new ArrayList<>();
 
   Restoring(Place dir, RestorePlan plan, Terminal terminal) {
     this.dir = dir;
@@ -66,7 +67,13 @@ final class Restoring {
               + HumanReadable.bytes(result.content().bytes())
               + " uncompressed");
       remarks.forEach(terminal::say);
+      leftOut.forEach(terminal::warn);
     }
+  }
+
+  /** A sentence for each search index whose files could not be restored. */
+  List<String> leftOut() {
+    return leftOut;
   }
 
   RestorePlan plan() {
@@ -168,7 +175,7 @@ final class Restoring {
               new SystemClock(),
               new Random(),
               readOnly);
-      List<String> leftOut = new ArrayList<>();
+
       Restoration.Listener progress =
           new Restoration.Listener() {
             @Override
@@ -199,7 +206,7 @@ final class Restoring {
           };
       Restoration.Result result = new Restoration(plan, target, progress).run();
       bar.finish();
-      leftOut.forEach(terminal::warn);
+
       return result;
     }
   }

@@ -136,6 +136,8 @@ class RestoredSearchTest {
     assertThat(restore(backup, "damaged")).isOne();
     Files.delete(segments.getLast());
     assertThat(restore(backup, "missing")).isZero();
+    assertThat(Tool.ok("restore", "--dir", backup, "--drill", "--json").toString())
+        .contains("builds that search index instead");
     assertThat(Tool.fails(1, "restore", "--dir", backup, "--check"))
         .contains("builds that search index instead");
     try (ToolNode node = ToolNode.start(directory.resolve("missing").resolve("data"))) {
