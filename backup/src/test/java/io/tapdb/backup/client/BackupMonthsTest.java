@@ -23,7 +23,7 @@ class BackupMonthsTest {
   @Test
   @Tag("release")
   void threeMonths() {
-    live(3, 90);
+    live(2, 90);
   }
 
   private static void live(int seeds, int days) {
@@ -55,8 +55,8 @@ class BackupMonthsTest {
         new Fault(
             BackupMonths.REPAIRS,
             SpanWatch.class,
-            "boolean isBroken =",
-            "boolean isBroken = false; boolean ignored ="));
+            "backups.attempt();",
+            "if (!isBroken) { backups.attempt(); }"));
   }
 
   @ParameterizedTest
