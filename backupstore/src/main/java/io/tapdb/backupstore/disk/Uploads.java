@@ -49,7 +49,10 @@ final class Uploads {
       }
       if (replaces) {
         store.overwrite(name, content::writeTo);
-        return true;
+        // a server that has kept the storage class is treated as if the object were damaged
+        if (opens(name)) {
+          return true;
+        }
       }
       // it is there already if the reply to an earlier try was lost
       if (store.put(name, content::writeTo) || isStored(name, content)) {
@@ -63,6 +66,14 @@ final class Uploads {
       return store.put(name, content::writeTo);
     } finally {
       scratches.giveBack(content);
+    }
+  }
+
+  private boolean opens(String name) throws IOException {
+    try (InputStream stored = store.get(name)) {
+      return stored != null;
+    } catch (TapdbException archived) {
+      return false;
     }
   }
 
