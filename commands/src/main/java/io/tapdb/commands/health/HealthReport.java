@@ -109,7 +109,7 @@ public record HealthReport(List<Finding> problems, List<Finding> warnings, boole
     Stream<String> subjects =
         (facts.has("parameter")
                 ? Stream.of("parameter")
-                : Stream.of("host", "origin", "target", "issuer"))
+                : Stream.of("host", "origin", "target", "issuer", "ns", "index"))
             .map(facts::get)
             .filter(Value::isString)
             .map(Value::string);

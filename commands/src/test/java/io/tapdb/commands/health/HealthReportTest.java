@@ -45,6 +45,22 @@ final class HealthReportTest {
   }
 
   @Test
+  void aWarningAboutOneSearchIndexDoesNotHideThoseOfThePrimaryAboutOthers() {
+    Finding low = new Finding("searchRecallLow", "mine", Json.parse("{ns: 'd.c', index: 'i'}"));
+    HealthReport report =
+        answered(
+            HealthReport.of(List.of(), List.of(low), false),
+            """
+            {state: 'PRIMARY', writesStopped: false, warnings: [
+              {problem: 'searchRecallLow', text: 'i', ns: 'd.c', index: 'i'},
+              {problem: 'searchRecallLow', text: 'j', ns: 'd.c', index: 'j'}]}
+            """);
+    assertThat(report.warnings())
+        .extracting(Finding::text)
+        .containsExactly("mine", "the primary a:1 reports: j");
+  }
+
+  @Test
   void whatBothSeeIsListedOnce() {
     Finding down = new Finding("memberDown", "mine", Json.parse("{host: 'c:1'}"));
     HealthReport report =
