@@ -62,7 +62,9 @@ final class SearchFindings {
             + (leftOut.documents() == 1 ? "one document" : leftOut.documents() + " documents")
             + (", such as " + Json.write(field.get("path")))
             + (" of _id " + Json.write(example.get("_id")))
-            + (": " + field.get("reason").string() + ". Searches take those fields as missing"),
+            + (": "
+                + field.get("reason").string()
+                + ". No search finds a document by such a field"),
         new DocWriter()
             .put("ns", index.collection().toString())
             .put("index", name)

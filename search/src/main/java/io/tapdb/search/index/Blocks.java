@@ -8,6 +8,7 @@ import io.tapdb.document.search.SearchDefinition;
 import io.tapdb.search.schema.IndexSchema;
 import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.RecordField;
+import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
 import java.util.List;
@@ -104,6 +105,7 @@ record Blocks(SearchDefinition definition, IndexSchema schema) {
       Omissions all = new Omissions();
       all.add("*", String.valueOf(refused.getMessage()));
       all.noteIn(block, record);
+      UnknownValues.mark(block.getLast(), UnknownValues.ALL);
       writer.updateDocuments(earlier, identified(block, recordId, hash));
     }
     return Objects.toString(Omissions.noteOf(block), null);

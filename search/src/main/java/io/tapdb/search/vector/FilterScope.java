@@ -10,8 +10,12 @@ import java.io.IOException;
  * documents at a nested root.
  */
 interface FilterScope {
-  /** Selects the matching Lucene documents from indexed fields; null if the index cannot tell. */
-  Selection indexed(PathFilter test) throws IOException;
+  /**
+   * Selects the matching Lucene documents from indexed fields; null if the index cannot tell.
+   *
+   * @param orUnknown whether to add those whose values the index has left out
+   */
+  Selection indexed(PathFilter test, boolean orUnknown) throws IOException;
 
   /** Selects the Lucene documents that match any kind of filter, by reading the collection. */
   Selection read(Filter filter) throws IOException;

@@ -9,6 +9,7 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Interval;
 import io.tapdb.document.filter.Intervals;
 import io.tapdb.document.filter.PathFilter;
+import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.terms.KeyRange;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -63,6 +64,8 @@ final class FilterTerms implements FilterPaths {
       // the term EXISTS is no value
       if (!terms.isEmpty() && budget.take(path.text(), terms.size() - 1)) {
         terms.forEach(term -> into.add(new StringField(name(path), term, Field.Store.NO)));
+      } else if (!terms.isEmpty()) {
+        UnknownValues.mark(into, path.text());
       }
     }
   }

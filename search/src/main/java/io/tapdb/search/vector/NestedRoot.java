@@ -83,8 +83,8 @@ record NestedRoot(FieldPath path) {
 
   private record Parents(Records records) implements FilterScope {
     @Override
-    public Selection indexed(PathFilter test) throws IOException {
-      Selection matching = records.indexed(test);
+    public Selection indexed(PathFilter test, boolean orUnknown) throws IOException {
+      Selection matching = records.indexed(test, orUnknown);
       if (matching == null) {
         return null;
       }
@@ -137,8 +137,8 @@ record NestedRoot(FieldPath path) {
     }
 
     @Override
-    public Selection indexed(PathFilter test) throws IOException {
-      return records.indexed(test);
+    public Selection indexed(PathFilter test, boolean orUnknown) throws IOException {
+      return records.indexed(test, orUnknown);
     }
 
     @Override

@@ -27,15 +27,18 @@ record SplitFilter(FilterScope filterScope, Selection indexed, Filter rest) {
     List<Filter> rest = new ArrayList<>();
     List<Filter> parts = filter instanceof And ? filter.children() : List.of(filter);
     return new SplitFilter(
-        filterScope, Selection.allOf(translate(parts, filterScope, rest)), Filters.and(rest));
+        filterScope,
+        Selection.allOf(translate(parts, filterScope, /* excludes= */ false, rest)),
+        Filters.and(rest));
   }
 
   /** Translates the filters that use the index, and adds the others to the rest. */
   private static List<Selection> translate(
-      List<Filter> filters, FilterScope filterScope, List<Filter> rest) throws IOException {
+      List<Filter> filters, FilterScope filterScope, boolean excludes, List<Filter> rest)
+      throws IOException {
     List<Selection> selections = new ArrayList<>();
     for (Filter filter : filters) {
-      Selection selection = translate(filter, filterScope);
+      Selection selection = translate(filter, filterScope, excludes);
       if (selection == null) {
         rest.add(filter);
       } else {
@@ -45,10 +48,15 @@ record SplitFilter(FilterScope filterScope, Selection indexed, Filter rest) {
     return selections;
   }
 
-  /** Null if no part of the filter uses the index. */
-  private static Selection translate(Filter filter, FilterScope filterScope) throws IOException {
+  /**
+   * Null if no part of the filter uses the index.
+   *
+   * @param excludes whether it lies in an odd number of negations
+   */
+  private static Selection translate(Filter filter, FilterScope filterScope, boolean excludes)
+      throws IOException {
     if (filter instanceof PathFilter test) {
-      return translateTest(test, filterScope);
+      return translateTest(test, filterScope, excludes);
     }
     boolean all = filter instanceof And;
     boolean negated = filter instanceof Nor || filter instanceof Not;
@@ -56,7 +64,7 @@ record SplitFilter(FilterScope filterScope, Selection indexed, Filter rest) {
       return null;
     }
     List<Filter> rest = new ArrayList<>();
-    List<Selection> parts = translate(filter.children(), filterScope, rest);
+    List<Selection> parts = translate(filter.children(), filterScope, excludes != negated, rest);
     if (parts.isEmpty()) {
       return null;
     }
@@ -67,12 +75,14 @@ record SplitFilter(FilterScope filterScope, Selection indexed, Filter rest) {
     return negated ? Selection.not(combined) : combined;
   }
 
-  private static Selection translateTest(PathFilter test, FilterScope filterScope)
+  private static Selection translateTest(PathFilter test, FilterScope filterScope, boolean excludes)
       throws IOException {
     if (!INDEXED_OPERATORS.contains(test.operator()) || test.usesCollation()) {
       return null;
     }
-    Selection passing = filterScope.indexed(test.isNegated() ? test.opposite() : test);
+    Selection passing =
+        filterScope.indexed(
+            test.isNegated() ? test.opposite() : test, excludes != test.isNegated());
     return passing != null && test.isNegated() ? Selection.not(passing) : passing;
   }
 

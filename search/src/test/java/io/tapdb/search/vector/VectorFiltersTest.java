@@ -113,6 +113,32 @@ class VectorFiltersTest {
   }
 
   @Test
+  void aFieldThatIsLeftOutPassesNoNegation() throws IOException {
+    Value many = Value.arrayOf(IntStream.rangeClosed(0, 100_000).mapToObj(Value::of).toList());
+    try (TestIndex index = TestIndex.of(1, "similarity: 'euclidean'")) {
+      index.put(1, new DocWriter().put("v", floats(1)).put("declared", many).build());
+      index.put(2, Json.parse("{v: [2]}"));
+      for (String filter :
+          List.of(
+              "declared: {$ne: 7}",
+              "declared: {$nin: [7, 8]}",
+              "declared: {$exists: false}",
+              "declared: {$not: {$gt: 7}}",
+              "$nor: [{declared: 7}, {other: 1}]")) {
+        assertThat(
+                ids(index.search(floats(0), "{limit: 9, exact: true, filter: {" + filter + "}}")))
+            .as(filter)
+            .containsExactly(2L);
+      }
+      assertThat(
+              index.search(
+                  floats(0), "{limit: 9, exact: true, filter: {$nor: [{declared: {$ne: -1}}]}}"))
+          .isEmpty();
+      assertThat(index.search(floats(0), "{limit: 9, exact: true}")).hasSize(2);
+    }
+  }
+
+  @Test
   void tooManyValuesAreLeftOutAndTheirRecordIsNot() {
     Value many =
         Value.arrayOf(

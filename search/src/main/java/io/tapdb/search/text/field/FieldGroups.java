@@ -3,6 +3,7 @@ package io.tapdb.search.text.field;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.search.schema.Omissions;
+import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.text.analysis.Analysis;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -163,9 +164,14 @@ final class FieldGroups {
     return refused;
   }
 
-  /** Adds the fields that are kept to their documents. */
-  void deliver() {
+  /** Adds the fields that are kept to their documents, and marks of the others to the root. */
+  void deliver(Document root) {
     for (Group group : groups.values()) {
+      if (group.leftOut) {
+        String path = group.key.path();
+        UnknownValues.mark(
+            root, group.key.content() == Content.GRAMS ? UnknownValues.gramsOf(path) : path);
+      }
       for (int i = 0; i < group.fields.size(); i++) {
         group.documents.get(i).add(group.fields.get(i));
       }

@@ -10,6 +10,7 @@ import io.tapdb.document.search.text.Mapping;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.ValueKind;
 import io.tapdb.search.schema.Omissions;
+import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
 import io.tapdb.search.text.field.FieldGroups.Content;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
@@ -47,6 +49,10 @@ public final class RecordMapper {
   private final List<Filled> filled = new ArrayList<>();
   private final Map<String, Integer> parts = new HashMap<>();
   private final Set<String> unknownPaths = new HashSet<>();
+
+  /** The top-level fields with paths that are not tracked, or the path above them all. */
+  private final Set<String> untracked = new TreeSet<>();
+
   private long unknownCost;
   private long unknownLimit;
 
@@ -86,7 +92,8 @@ public final class RecordMapper {
     for (String mark : groups.admit(dynamicPaths)) {
       root.add(new StringField(LuceneField.REFUSED, mark, Field.Store.NO));
     }
-    groups.deliver();
+    groups.deliver(root);
+    untracked.forEach(branch -> UnknownValues.mark(root, branch));
     List<Document> block = new ArrayList<>();
     for (Filled each : filled) {
       if (!each.group().isLeftOut()) {
@@ -226,6 +233,10 @@ public final class RecordMapper {
     private boolean meet(String path, String mark) {
       if (mark != null && !tracks(mark)) {
         omissions.add(path, "the document has too many different fields");
+        if (!untracked.contains(UnknownValues.ALL)) {
+          int dot = path.indexOf('.');
+          untracked.add(dot < 0 ? UnknownValues.ALL : path.substring(0, dot));
+        }
         return false;
       }
       markPresent(path);

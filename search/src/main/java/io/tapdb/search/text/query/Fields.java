@@ -10,6 +10,7 @@ import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.document.search.text.TextDefinition;
 import io.tapdb.document.search.text.ValueKind;
 import io.tapdb.search.cost.SearchCost;
+import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.text.field.DynamicPaths;
 import io.tapdb.search.text.field.LivePaths;
 import io.tapdb.search.text.field.LuceneField;
@@ -21,13 +22,28 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.lucene.index.FieldInfo;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.search.Query;
 
-/** Finds the fields that the paths of a query stand for, in one level of one index. */
-public record Fields(TextDefinition definition, Level level, IndexReader reader, SearchCost cost) {
+/**
+ * Finds the fields that the paths of a query stand for, in one level of one index.
+ *
+ * @param onRead is told each path that is looked up
+ */
+public record Fields(
+    TextDefinition definition,
+    Level level,
+    IndexReader reader,
+    SearchCost cost,
+    Consumer<SearchPath> onRead) {
+  public Fields(TextDefinition definition, Level level, IndexReader reader, SearchCost cost) {
+    this(definition, level, reader, cost, path -> {});
+  }
+
   /** A field of analyzed text. */
   public record Text(LuceneField field, Indexed.Text type) {
     public String name() {
@@ -39,7 +55,20 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
   public record Column(String name, Scale scale) {}
 
   public Fields in(Level other) {
-    return new Fields(definition, other, reader, cost);
+    return new Fields(definition, other, reader, cost, onRead);
+  }
+
+  /** The same fields, which gather the queries for the {@link UnknownValues} of their paths. */
+  Fields gathering(Set<Query> unknown) {
+    Consumer<SearchPath> gather =
+        path -> {
+          try {
+            unknown.addAll(UnknownValues.at(path, reader));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        };
+    return new Fields(definition, level, reader, cost, onRead.andThen(gather));
   }
 
   public String name(LuceneField.Kind kind, String path) {
@@ -49,6 +78,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
   /** The types of a path; it fails if the index has no room for that path. */
   public List<Indexed> types(String path) {
     cost.meter().step();
+    onRead.accept(SearchPath.of(path));
     List<Indexed> types = level.typesAt(path);
     try {
       if (!types.isEmpty() && LivePaths.isRefused(reader, level, path)) {
@@ -86,6 +116,7 @@ public record Fields(TextDefinition definition, Level level, IndexReader reader,
     if (!path.wildcard()) {
       return List.of(path.name());
     }
+    onRead.accept(path);
     Set<String> paths = new TreeSet<>();
     try {
       for (LeafReaderContext leaf : reader.leaves()) {

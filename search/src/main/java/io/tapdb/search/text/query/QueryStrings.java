@@ -11,6 +11,7 @@ import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.search.terms.KeyRange;
 import io.tapdb.search.terms.TermAutomata;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.queryparser.classic.ParseException;
 import org.apache.lucene.queryparser.classic.QueryParser;
@@ -30,19 +31,32 @@ final class QueryStrings extends QueryParser {
   private final Translation translation;
   private final Query all;
 
-  private QueryStrings(String defaultPath, WordQueries words, Translation translation, Query all) {
+  /** Adds to a group that has a NOT. */
+  private final Consumer<BooleanQuery.Builder> onNegation;
+
+  private QueryStrings(
+      String defaultPath,
+      WordQueries words,
+      Translation translation,
+      Query all,
+      Consumer<BooleanQuery.Builder> onNegation) {
     super(defaultPath, null);
     this.words = words;
     this.translation = translation;
     this.all = all;
+    this.onNegation = onNegation;
     setSplitOnWhitespace(true);
   }
 
   static Query translate(
-      QueryString operator, WordQueries words, Translation translation, Query all) {
+      QueryString operator,
+      WordQueries words,
+      Translation translation,
+      Query all,
+      Consumer<BooleanQuery.Builder> onNegation) {
     checkSize(operator.query());
     try {
-      return new QueryStrings(operator.defaultPath(), words, translation, all)
+      return new QueryStrings(operator.defaultPath(), words, translation, all, onNegation)
           .parse(operator.query());
     } catch (ParseException malformed) {
       throw SearchError.of(malformed.getMessage().lines().findFirst().orElseThrow());
@@ -126,6 +140,9 @@ final class QueryStrings extends QueryParser {
     clauses.forEach(group::add);
     if (!clauses.isEmpty() && clauses.stream().allMatch(BooleanClause::isProhibited)) {
       group.add(all, BooleanClause.Occur.FILTER);
+    }
+    if (clauses.stream().anyMatch(BooleanClause::isProhibited)) {
+      onNegation.accept(group);
     }
     return group.build();
   }

@@ -12,7 +12,9 @@ import io.tapdb.search.vector.VectorFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.lucene.queries.function.FunctionScoreQuery;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
@@ -38,6 +40,9 @@ public final class Translator implements AutoCloseable {
 
   /** The queries of the operators that contain no others, which the hits and all facets share. */
   private final IdentityHashMap<Operator, Query> leaves = new IdentityHashMap<>();
+
+  /** What the leaves of each negated clause have gathered, since they are translated only once. */
+  private final IdentityHashMap<Operator, Set<Query>> unknownByClause = new IdentityHashMap<>();
 
   /** The facet whose query is being made, or null. */
   private String facet;
@@ -118,8 +123,7 @@ public final class Translator implements AutoCloseable {
       case Operator.Phrase phrase -> words.phrase(phrase);
       case Operator.Autocomplete autocomplete -> words.autocomplete(autocomplete);
       case Operator.TermPattern pattern -> words.pattern(pattern);
-      case Operator.QueryString text ->
-          QueryStrings.translate(text, words, translation, all(fields));
+      case Operator.QueryString text -> queryString(text, fields);
       case Operator.MoreLikeThis like ->
           new SimilarTexts(fields, words, translation).translate(like);
       case Operator.Spans spans ->
@@ -134,6 +138,25 @@ public final class Translator implements AutoCloseable {
       case Operator.GeoShape shape -> values.geoShape(shape);
       default -> throw new AssertionError(operator + " contains other operators");
     };
+  }
+
+  private Query queryString(Operator.QueryString text, Fields fields) {
+    Set<Query> unknown = new LinkedHashSet<>();
+    WordQueries words = new WordQueries(fields.gathering(unknown), translation);
+    return QueryStrings.translate(
+        text, words, translation, all(fields), group -> exclude(unknown, group, fields));
+  }
+
+  /** Keeps the records with unknown values, and their embedded documents, out of a negation. */
+  private void exclude(Set<Query> unknown, BooleanQuery.Builder from, Fields fields) {
+    for (Query records : unknown) {
+      translation.countTerm(0);
+      from.add(
+          fields.level().isRoot()
+              ? records
+              : new ToChildBlockJoinQuery(records, index.levels.bits(index.definition.root())),
+          BooleanClause.Occur.MUST_NOT);
+    }
   }
 
   private Query weighted(Operator.Weighted weighted, Fields fields) {
@@ -173,8 +196,12 @@ public final class Translator implements AutoCloseable {
     }
     for (Operator clause : compound.mustNot()) {
       if (!isIgnored(clause)) {
+        Set<Query> unknown =
+            unknownByClause.computeIfAbsent(clause, unused -> new LinkedHashSet<>());
         query.add(
-            translation.hidden(() -> translate(clause, fields)), BooleanClause.Occur.MUST_NOT);
+            translation.hidden(() -> translate(clause, fields.gathering(unknown))),
+            BooleanClause.Occur.MUST_NOT);
+        exclude(unknown, query, fields);
       }
     }
     if (compound.must().isEmpty() && compound.filter().isEmpty() && compound.should().isEmpty()) {

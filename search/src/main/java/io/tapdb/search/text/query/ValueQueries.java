@@ -195,6 +195,7 @@ public final class ValueQueries {
   }
 
   Query exists(Operator.Exists exists) {
+    fields.onRead().accept(SearchPath.of(exists.path()));
     String mark = LuceneField.mark(fields.level().path(), exists.path());
     return new ConstantScoreQuery(new TermQuery(new Term(LuceneField.PRESENT, mark)));
   }

@@ -8,6 +8,7 @@ import io.tapdb.document.search.text.SearchError;
 import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.search.phrase.GraphPhraseQuery;
 import io.tapdb.search.phrase.WordGraph;
+import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.terms.TermAutomata;
 import io.tapdb.search.text.analysis.Analysis;
 import io.tapdb.search.text.analysis.Analyzers;
@@ -153,6 +154,7 @@ final class WordQueries {
     if (type == null) {
       throw Fields.notIndexedAs(operator.path(), "autocomplete");
     }
+    fields.onRead().accept(SearchPath.of(UnknownValues.gramsOf(operator.path())));
     String field = fields.name(LuceneField.Kind.AUTOCOMPLETE, operator.path());
     Function<String, Query> gram =
         text -> {
