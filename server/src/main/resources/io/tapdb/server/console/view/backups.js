@@ -9,7 +9,9 @@ import { advise, badge, empty, firstOf, given, note, omitted, section, table } f
 
 /** @param {BackupPlace} place */
 function moments({ spans }) {
-  if (spans.length === 0) return badge("bad", "nothing");
+  if (spans.length === 0) {
+    return badge("bad", "nothing");
+  }
   const { from, to } = spans[spans.length - 1];
   const earlier = `and ${plural(spans.length - 1, "earlier span")} since ${dateTime(spans[0].from)}`;
   return [`${dateTime(from)} to ${dateTime(to)}`, spans.length > 1 && note(earlier)];
