@@ -83,15 +83,19 @@ final class RecallWatch {
 
   private void step(long now, Operation operation) {
     LocalIndex index = running.index();
+    Recall result = null;
     try {
       if (running.check().step(operation)) {
         return;
       }
-      index.measured(running.check().result());
+      result = running.check().result();
+      index.measured(result);
     } catch (IOException unreadable) {
       index.suspect();
     }
-    long rest = Math.clamp(REST * (now - running.begunAt()), MIN_REST_MILLIS, MAX_REST_MILLIS);
+    // a warning should end soon after its remedy
+    long longest = result != null && result.isLow() ? MIN_REST_MILLIS : MAX_REST_MILLIS;
+    long rest = Math.clamp(REST * (now - running.begunAt()), MIN_REST_MILLIS, longest);
     checked.remove(index);
     checked.put(index, new Last(running.edition(), now, rest));
     close();
