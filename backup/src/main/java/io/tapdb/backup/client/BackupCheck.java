@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.backup.client;
 
+import java.util.Optional;
 import io.tapdb.backup.source.BackupManifest;
 import io.tapdb.backup.source.StoredFile;
 import io.tapdb.document.TapdbException;
@@ -67,8 +68,9 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
       }
     }
     RootListing root = RootListing.of(directory.disk());
+    Optional<LogSegment> oldest = LogSegment.list(directory.disk()).stream().findFirst();
     List<BackupManifest> continued =
-        readable.stream().filter(each -> !root.standsAlone(each.name())).toList();
+        readable.stream().dropWhile(each -> root.standsAlone(each.name()) && oldest.filter(file -> file.reachesBackTo(each.end().entry())).isEmpty()).toList();
     reading.followedLog(continued.isEmpty() ? OpTime.NULL : continued.getFirst().end().entry());
     List<Long> reaches =
         new ArrayList<>(Collections.nCopies(readable.size() - continued.size(), 0L));

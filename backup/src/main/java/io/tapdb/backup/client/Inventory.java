@@ -30,7 +30,7 @@ record Inventory(
    *
    * @param manifest without its details; null if it cannot be read
    * @param failure why it cannot; otherwise null
-   * @param alone whether the oplog after it was pruned
+   * @param alone whether the oplog after it may have been pruned
    */
   record Backup(String name, BackupManifest manifest, TapdbException failure, boolean alone) {
     boolean isReadable() {

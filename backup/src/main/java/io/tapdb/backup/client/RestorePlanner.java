@@ -232,7 +232,7 @@ public final class RestorePlanner {
     Cut cut = new Cut(new Position(end.entry(), start), wanted);
     LogWalk walk = new LogWalk(directory, end.entry(), null, cutting(cut));
     try {
-      if (wanted > start && !chain.backup().alone()) {
+      if (wanted > start && !chain.isCutOff()) {
         walk.throughFollowed();
       }
     } catch (TapdbException broken) {

@@ -45,6 +45,11 @@ public final class Spans {
       return backup.isReadable() && lacking.isEmpty();
     }
 
+    /** Whether it is kept for its own moment only, and the oplog after it is really gone. */
+    boolean isCutOff() {
+      return backup.alone() && !reach.isAfter(new Position(end().entry(), end().millis()));
+    }
+
     /** Whether later entries have earlier dates than the backup, because a clock went back. */
     boolean isDatedAhead() {
       return reach.millis() < end().millis();
@@ -137,7 +142,7 @@ public final class Spans {
     }
     BackupManifest.End end = backup.manifest().end();
     Position own = new Position(end.entry(), end.millis());
-    return new Chain(backup, lacking, backup.alone() ? own : reachFrom(own));
+    return new Chain(backup, lacking, reachFrom(own));
   }
 
   static String unusable(String backup, String why) {

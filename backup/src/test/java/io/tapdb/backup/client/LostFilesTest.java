@@ -68,6 +68,22 @@ class LostFilesTest {
   }
 
   @Test
+  void aMonthlyBackupServesWhileItsOplogIsStillThere() throws IOException {
+    var unused = tools.follow(ALL);
+    tools.pass(HOUR);
+    Map<String, ModelStore.Content> undeletable = Map.copyOf(store.files.tailMap("log/"));
+    tools.command(KeepRule.of(1).and(new KeepTimes(0, 0, 0, 2)));
+    store.files.putAll(undeletable);
+    tools.pass(HOUR);
+    assertThat(store.named(RootListing.PRUNED)).hasSize(1);
+    assertThat(tools.spans().all()).hasSize(1);
+    assertThat(BackupCheck.run(tools.directory()).backups()).allMatch(each -> each.reachMillis() == tools.storedMillis);
+
+    spoil("missing", store.named("2").getLast());
+    assertThat(tools.restore(RestorePlanner.NEWEST).millis()).isEqualTo(tools.storedMillis);
+  }
+
+  @Test
   void aHiddenEndOfTheOplogIsNamed() {
     var unused = tools.follow(ALL);
     tools.pass(HOUR);
