@@ -137,6 +137,12 @@ public final class BackupDirectory {
                 : " has no backup: give the directory that tapdb backup --dir was given"));
   }
 
+  /** Whether it has backups, or what is left of lost ones. */
+  public boolean hasRemains() throws IOException {
+    RootListing root = RootListing.of(disk);
+    return !root.names().isEmpty() || root.held() || files().keySet().stream().anyMatch(StoredFile::isStoredName);
+  }
+
   /** Forbids or allows pruning, for every tool that uses the directory. */
   public void hold(boolean wanted) throws IOException {
     if (!wanted) {

@@ -142,7 +142,7 @@ final class KeepOptions {
   /** Carries out the {@link #action}. A mistyped place is refused, and not created. */
   void act(Place place, Terminal terminal) throws IOException {
     BackupDirectory existing = place.open(Use.READ, warning -> {});
-    if (existing.names().isEmpty()) {
+    if (prune ? existing.names().isEmpty() : !existing.hasRemains()) {
       throw existing.nothingComplete();
     }
     long now = System.currentTimeMillis();

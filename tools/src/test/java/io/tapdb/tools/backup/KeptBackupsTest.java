@@ -80,6 +80,20 @@ class KeptBackupsTest {
   }
 
   @Test
+  void aHoldKeepsTheFilesOfLostManifests() throws IOException {
+    assertThat(insertAndBackUp("--keep=1").err()).isEmpty();
+    Path manifest = dir.resolve(DirectoryDisk.existing(dir).names().getFirst() + ".json");
+    Path aside = Files.move(manifest, directory.resolve("aside"));
+
+    Tool.ok("backup", "--dir", dir, "--hold");
+
+    assertThat(insertAndBackUp("--keep=1").err()).contains("is on hold");
+    Files.move(aside, manifest);
+    Tool.ok("restore", "--dir", dir, "--check");
+    assertThat(Tool.fails(1, "backup", "--dir", directory, "--hold")).contains("has no backup");
+  }
+
+  @Test
   void aRestoreBeginsAgainWithAnOlderBackup() throws IOException {
     long moment;
     try (WatchedBackup follower = new WatchedBackup(node, dir)) {
