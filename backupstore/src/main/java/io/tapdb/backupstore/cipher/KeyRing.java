@@ -91,7 +91,7 @@ public final class KeyRing {
               + " is encrypted with another one"
               + (current.number() > 1
                   ? ", and its key has been changed at "
-                      + Instant.ofEpochMilli(current.entry().millis())
+                      + Instant.ofEpochMilli(current.entry().millis()) + wayBack(current, key)
                   : ""));
     }
     try (InputStream in = new EncryptedStore(store, key).get(current.path())) {
@@ -100,6 +100,13 @@ public final class KeyRing {
       }
       return new EncryptionKey(in.readAllBytes());
     }
+  }
+
+  /** A change removes the object of the old key. If that is there, the newer one may be junk. */
+  private String wayBack(Stored current, EncryptionKey key) throws IOException {
+    return stored().stream().anyMatch(each -> each.fingerprint().equals(key.fingerprint()))
+        ? "; if you have not changed it, move " + store.show(current.path()) + " away"
+        : "";
   }
 
   /** Gives the directory a data key, unless it gets another one first. The caller has its lock. */

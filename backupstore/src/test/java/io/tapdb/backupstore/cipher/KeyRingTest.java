@@ -78,6 +78,20 @@ class KeyRingTest {
   }
 
   @Test
+  void junkThatPassesForANewerKeyIsNamed() throws IOException {
+    ring.create(first);
+    String data = dataKey(first);
+    String junk = "keys/v1-000999-0123456789abcdef-0123456789abcdef";
+    assertThat(store.put(junk, out -> out.write(1))).isTrue();
+    assertThatThrownBy(() -> dataKey(first)).hasMessageEndingWith(junk + " away");
+
+    store.delete(junk);
+    assertThat(dataKey(first)).isEqualTo(data);
+    assertThat(ring.change(first, second)).isEmpty();
+    assertThatThrownBy(() -> dataKey(first)).hasMessageNotContaining("away");
+  }
+
+  @Test
   void aChangeThatCouldNotDeleteSaysSoAndCanBeRepeated() throws IOException {
     ring.create(first);
     store.refusesDeletes = true;
