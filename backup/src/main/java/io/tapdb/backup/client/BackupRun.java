@@ -337,10 +337,9 @@ public final class BackupRun {
       directory.removeMarks();
       PrunePlan plan = PrunePlan.of(directory, keep, ports.clock().millis());
       plan.warnings().forEach(listener::warned);
-      long lossAge = plan.before().problems().isEmpty() ? -1 : 0;
-      spans = plan.before().report(directory.address(), lossAge);
+      spans = plan.before().report(directory.address(), plan.before(), -1);
       Pruning.carryOut(plan, directory.disk());
-      spans = plan.after().report(directory.address(), lossAge);
+      spans = plan.after().report(directory.address(), plan.before(), -1);
       return new Totals(received, chunks, shared, plan.dropped().size(), "");
     } catch (IOException refused) {
       return new Totals(received, chunks, shared, 0, String.valueOf(refused.getMessage()));

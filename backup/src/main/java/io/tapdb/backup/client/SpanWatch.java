@@ -191,7 +191,7 @@ final class SpanWatch {
     restorable = continues;
     previous = spans;
     listener.checked(spans, restorable);
-    owner.checked(spans, spans.report(directory.address(), lossAt == null ? -1 : now() - lossAt));
+    owner.checked(spans, spans.report(directory.address(), spans, lossAt == null ? -1 : now() - lossAt));
     if (!stopped && !backups.isRunning()) {
       askForBackup(spans);
     }
@@ -216,10 +216,11 @@ final class SpanWatch {
 
   private void say(Set<String> losses) {
     losses.stream().filter(each -> !said.contains(each)).forEach(listener::warned);
-    said = losses;
-    if (!losses.isEmpty()) {
+    // whether those of the first check are new, only the source can tell
+    if (previous != null && !said.containsAll(losses)) {
       lossAt = now();
     }
+    said = losses;
   }
 
   /** A new backup also brings back the files that it shares with a broken one. */

@@ -62,6 +62,10 @@ public final class Spans {
   private final List<Chain> chains = new ArrayList<>();
   private final List<Span> repeated = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+
+  /** The backup or the file of each problem, which all tools name alike. */
+  private final List<String> lost = new ArrayList<>();
+
   private final boolean held;
   private final String lastLogFile;
 
@@ -103,14 +107,14 @@ public final class Spans {
         }
       } else {
         if (!file.reachesBackTo(keptFrom) && !(file.first() && damage.isEmpty())) {
-          problems.add(damage.isEmpty() ? gapBefore(file, store) : damage);
+          noteLoss(file.path(), damage.isEmpty() ? gapBefore(file, store) : damage);
         }
         stretches.add(new Stretch(file, tail.end()));
       }
       damage = tail.damage();
     }
     if (!damage.isEmpty()) {
-      problems.add(damage);
+      noteLoss(lastLogFile, damage);
     }
   }
 
@@ -121,6 +125,11 @@ public final class Spans {
         + (store.log().archived().isEmpty() ? "" : ", or is in an archive storage class");
   }
 
+  private void noteLoss(String name, String problem) {
+    lost.add(name);
+    problems.add(problem);
+  }
+
   private void noteStep(long last, long next) {
     if (next < last - Position.SKEW_MILLIS) {
       repeated.add(new Span(next, last));
@@ -129,7 +138,7 @@ public final class Spans {
 
   private Chain chain(Inventory.Backup backup, Inventory store) {
     if (!backup.isReadable()) {
-      problems.add(unusable(backup.name(), backup.failure().getMessage()));
+      noteLoss(backup.name(), unusable(backup.name(), backup.failure().getMessage()));
       return new Chain(backup, List.of(), Position.NONE);
     }
     List<StoredFile> lacking = Inventory.lacking(backup.manifest(), store.files());
@@ -138,7 +147,7 @@ public final class Spans {
       String defect = Inventory.defect(file, store.files()).orElseThrow();
       String more =
           lacking.size() == 1 ? "" : ", and " + (lacking.size() - 1) + " more cannot be read";
-      problems.add(unusable(backup.name(), store.shown().apply(file.path()) + " " + defect + more));
+      noteLoss(backup.name(), unusable(backup.name(), store.shown().apply(file.path()) + " " + defect + more));
     }
     BackupManifest.End end = backup.manifest().end();
     Position own = new Position(end.entry(), end.millis());
@@ -257,12 +266,13 @@ public final class Spans {
   /**
    * What the source is told, for its metrics.
    *
-   * @param lossAgeMillis how long ago the tool last found something lost; -1 if it never has
+   * @param unpruned the spans before pruning, which may have removed the trace of a loss
+   * @param lossAgeMillis how long ago the tool last saw something get lost; -1 if it never has
    */
-  Doc report(String place, long lossAgeMillis) {
+  Doc report(String place, Spans unpruned, long lossAgeMillis) {
 
     long backup = newestSound().map(each -> each.end().millis()).orElse(0L);
     return BackupRequests.restorable(
-        new SpanReport(place, all(), backup, problems.size(), held).toDoc(), lossAgeMillis);
+        new SpanReport(place, all(), backup, problems.size(), unpruned.lost, held).toDoc(), lossAgeMillis);
   }
 }

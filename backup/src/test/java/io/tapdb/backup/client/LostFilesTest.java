@@ -155,6 +155,23 @@ class LostFilesTest {
   }
 
   @Test
+  void aLossIsNewOnlyOnce() {
+    Runnable kill = tools.follow(ALL);
+    tools.pass(2 * HOUR);
+    spoil("missing", store.named("log/").get(2));
+    tools.pass(10 * MINUTE);
+    long found = tools.source.now;
+
+    tools.pass(HOUR);
+    kill.run();
+    tools.command(ALL);
+    var unused = tools.follow(ALL);
+    tools.pass(HOUR);
+
+    assertThat(tools.source.reportedLoss).isBetween(found - 10 * MINUTE, found);
+  }
+
+  @Test
   void aLostManifestCanBePutBack() throws IOException {
     tools.command(ALL);
     var unused = backupWithNewFile();

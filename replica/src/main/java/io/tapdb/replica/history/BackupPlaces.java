@@ -32,7 +32,7 @@ record BackupPlaces(List<Place> all) {
    *
    * @param version grows with each report, even if a clock goes back
    * @param checked when it arrived
-   * @param lossFound when a tool last found something lost there; 0 if none has
+   * @param lossFound when a tool last found a new loss there; 0 if none has
    */
   record Place(SpanReport report, long version, long checked, long lossFound) {
     static Place read(Doc row) {
@@ -68,8 +68,8 @@ record BackupPlaces(List<Place> all) {
         all.stream()
             .filter(each -> each.report.place().equals(report.place()))
             .findFirst()
-            .orElse(new Place(report, 0, 0, 0));
-    long loss =
+            .orElse(new Place(new SpanReport(report.place(), List.of(), 0, 0, List.of(), false), 0, 0, 0));
+    long loss = report.hasLostMoreThan(last.report) ? now :
         Math.max(Math.min(last.lossFound, now), lossAgeMillis < 0 ? 0 : now - lossAgeMillis);
     return with(Stream.of(new Place(report, Math.max(now, last.version + 1), now, loss)), now);
   }

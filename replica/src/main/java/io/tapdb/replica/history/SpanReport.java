@@ -19,16 +19,19 @@ import java.util.List;
  * @param spans the newest spans of time, oldest first
  * @param backupAsOf the moment of the newest backup that can be restored; 0 if none can
  * @param problems how many backups and pieces of the oplog are lost
+ * @param lost the names of the last of them, by which a new loss is told from a lasting one
  * @param held whether nothing may be pruned
  */
 public record SpanReport(
-    String place, List<Span> spans, long backupAsOf, long problems, boolean held) {
+    String place, List<Span> spans, long backupAsOf, long problems, List<String> lost, boolean held) {
   private static final int MAX_SPANS = 40;
+  private static final int MAX_LOST = 40;
   private static final int MAX_PLACE_CHARS = 300;
 
   /** Shortens a report to what every member can keep. */
   public SpanReport {
-    place = place.substring(Math.max(0, place.length() - MAX_PLACE_CHARS));
+    place = shortened(place);
+    lost = lost.stream().skip(Math.max(0, lost.size() - MAX_LOST)).map(SpanReport::shortened).toList();
     spans = spans.stream().skip(Math.max(0, spans.size() - MAX_SPANS)).toList();
   }
 
@@ -58,12 +61,23 @@ public record SpanReport(
       Doc span = each.value().isDocument() ? each.value().doc() : Doc.EMPTY;
       spans.add(new Span(number(span, "from"), number(span, "to")));
     }
+    List<String> lost = new ArrayList<>();
+    Doc names = fields.get("lost").isArray() ? fields.get("lost").doc() : Doc.EMPTY;
+    for (FieldCursor each = names.fields(); each.next(); ) {
+      if (each.value().isString()) {
+        lost.add(each.value().string());
+      }
+    }
     return new SpanReport(
         fields.get("place").string(),
         spans,
         number(fields, "backupAsOf"),
-        number(fields, "problems"),
+        number(fields, "problems"), lost,
         fields.get("held").sameBytes(Value.TRUE));
+  }
+
+  private static String shortened(String name) {
+    return name.substring(Math.max(0, name.length() - MAX_PLACE_CHARS));
   }
 
   static long number(Doc fields, String name) {
@@ -78,7 +92,7 @@ public record SpanReport(
         .put("place", place)
         .putDocs("spans", spans.stream().map(Span::toDoc).toList())
         .put("backupAsOf", backupAsOf)
-        .put("problems", problems)
+        .put("problems", problems).putTexts("lost", lost)
         .put("held", held)
         .build();
   }
@@ -86,6 +100,10 @@ public record SpanReport(
   /** The newest moment that can be restored; 0 if none can. */
   public long endMillis() {
     return spans.isEmpty() ? 0 : spans.getLast().toMillis;
+  }
+
+  boolean hasLostMoreThan(SpanReport earlier) {
+    return problems > earlier.problems || !earlier.lost.containsAll(lost);
   }
 
   /** The length of the newest span. */

@@ -300,6 +300,20 @@ class HistoryOfSetTest {
   }
 
   @Test
+  void aLastingLossDoesNotHideANewOne() {
+    assertThat(lossAgeAfterReportOf("first")).isZero();
+    set.advance(5000);
+    assertThat(lossAgeAfterReportOf("first")).isEqualTo(5);
+    assertThat(lossAgeAfterReportOf("second")).isZero();
+  }
+
+  private long lossAgeAfterReportOf(String lost) {
+    String report = "{place: 'p', spans: [], backupAsOf: 0, problems: 1, lost: ['" + lost + "']}";
+    set.primary().ok("admin", "{_backup: 1, lossAgeMillis: -1, restorable: " + report + "}");
+    return backups(set.primary()).get("lossAgeSeconds").int64();
+  }
+
+  @Test
   void aBackupFromTheFutureDoesNotHideThatNoneFollows() {
     String run = "{member: 'h', begun: 1, ended: 2, asOf: 4000000000000, bytes: 3}";
     set.primary().ok("admin", "{_servedBackups: 1, runs: [" + run + "]}");
