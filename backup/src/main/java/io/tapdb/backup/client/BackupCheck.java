@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.backup.client;
 
-import java.util.Optional;
 import io.tapdb.backup.source.BackupManifest;
 import io.tapdb.backup.source.StoredFile;
 import io.tapdb.document.TapdbException;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
@@ -70,7 +70,12 @@ public record BackupCheck(List<Checked> backups, List<String> problems) {
     RootListing root = RootListing.of(directory.disk());
     Optional<LogSegment> oldest = LogSegment.list(directory.disk()).stream().findFirst();
     List<BackupManifest> continued =
-        readable.stream().dropWhile(each -> root.standsAlone(each.name()) && oldest.filter(file -> file.reachesBackTo(each.end().entry())).isEmpty()).toList();
+        readable.stream()
+            .dropWhile(
+                each ->
+                    root.standsAlone(each.name())
+                        && oldest.filter(file -> file.reachesBackTo(each.end().entry())).isEmpty())
+            .toList();
     reading.followedLog(continued.isEmpty() ? OpTime.NULL : continued.getFirst().end().entry());
     List<Long> reaches =
         new ArrayList<>(Collections.nCopies(readable.size() - continued.size(), 0L));

@@ -140,7 +140,9 @@ public final class BackupDirectory {
   /** Whether it has backups, or what is left of lost ones. */
   public boolean hasRemains() throws IOException {
     RootListing root = RootListing.of(disk);
-    return !root.names().isEmpty() || root.held() || files().keySet().stream().anyMatch(StoredFile::isStoredName);
+    return !root.names().isEmpty()
+        || root.held()
+        || files().keySet().stream().anyMatch(StoredFile::isStoredName);
   }
 
   /** Forbids or allows pruning, for every tool that uses the directory. */

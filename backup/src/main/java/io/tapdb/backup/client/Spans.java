@@ -147,7 +147,9 @@ public final class Spans {
       String defect = Inventory.defect(file, store.files()).orElseThrow();
       String more =
           lacking.size() == 1 ? "" : ", and " + (lacking.size() - 1) + " more cannot be read";
-      noteLoss(backup.name(), unusable(backup.name(), store.shown().apply(file.path()) + " " + defect + more));
+      noteLoss(
+          backup.name(),
+          unusable(backup.name(), store.shown().apply(file.path()) + " " + defect + more));
     }
     BackupManifest.End end = backup.manifest().end();
     Position own = new Position(end.entry(), end.millis());
@@ -273,6 +275,7 @@ public final class Spans {
 
     long backup = newestSound().map(each -> each.end().millis()).orElse(0L);
     return BackupRequests.restorable(
-        new SpanReport(place, all(), backup, problems.size(), unpruned.lost, held).toDoc(), lossAgeMillis);
+        new SpanReport(place, all(), backup, problems.size(), unpruned.lost, held).toDoc(),
+        lossAgeMillis);
   }
 }

@@ -77,7 +77,8 @@ class LostFilesTest {
     tools.pass(HOUR);
     assertThat(store.named(RootListing.PRUNED)).hasSize(1);
     assertThat(tools.spans().all()).hasSize(1);
-    assertThat(BackupCheck.run(tools.directory()).backups()).allMatch(each -> each.reachMillis() == tools.storedMillis);
+    assertThat(BackupCheck.run(tools.directory()).backups())
+        .allMatch(each -> each.reachMillis() == tools.storedMillis);
 
     spoil("missing", store.named("2").getLast());
     assertThat(tools.restore(RestorePlanner.NEWEST).millis()).isEqualTo(tools.storedMillis);

@@ -91,7 +91,8 @@ public final class KeyRing {
               + " is encrypted with another one"
               + (current.number() > 1
                   ? ", and its key has been changed at "
-                      + Instant.ofEpochMilli(current.entry().millis()) + wayBack(current, key)
+                      + Instant.ofEpochMilli(current.entry().millis())
+                      + wayBack(current, key)
                   : ""));
     }
     try (InputStream in = new EncryptedStore(store, key).get(current.path())) {

@@ -68,9 +68,13 @@ record BackupPlaces(List<Place> all) {
         all.stream()
             .filter(each -> each.report.place().equals(report.place()))
             .findFirst()
-            .orElse(new Place(new SpanReport(report.place(), List.of(), 0, 0, List.of(), false), 0, 0, 0));
-    long loss = report.hasLostMoreThan(last.report) ? now :
-        Math.max(Math.min(last.lossFound, now), lossAgeMillis < 0 ? 0 : now - lossAgeMillis);
+            .orElse(
+                new Place(
+                    new SpanReport(report.place(), List.of(), 0, 0, List.of(), false), 0, 0, 0));
+    long loss =
+        report.hasLostMoreThan(last.report)
+            ? now
+            : Math.max(Math.min(last.lossFound, now), lossAgeMillis < 0 ? 0 : now - lossAgeMillis);
     return with(Stream.of(new Place(report, Math.max(now, last.version + 1), now, loss)), now);
   }
 

@@ -23,7 +23,12 @@ import java.util.List;
  * @param held whether nothing may be pruned
  */
 public record SpanReport(
-    String place, List<Span> spans, long backupAsOf, long problems, List<String> lost, boolean held) {
+    String place,
+    List<Span> spans,
+    long backupAsOf,
+    long problems,
+    List<String> lost,
+    boolean held) {
   private static final int MAX_SPANS = 40;
   private static final int MAX_LOST = 40;
   private static final int MAX_PLACE_CHARS = 300;
@@ -31,7 +36,8 @@ public record SpanReport(
   /** Shortens a report to what every member can keep. */
   public SpanReport {
     place = shortened(place);
-    lost = lost.stream().skip(Math.max(0, lost.size() - MAX_LOST)).map(SpanReport::shortened).toList();
+    lost =
+        lost.stream().skip(Math.max(0, lost.size() - MAX_LOST)).map(SpanReport::shortened).toList();
     spans = spans.stream().skip(Math.max(0, spans.size() - MAX_SPANS)).toList();
   }
 
@@ -72,7 +78,8 @@ public record SpanReport(
         fields.get("place").string(),
         spans,
         number(fields, "backupAsOf"),
-        number(fields, "problems"), lost,
+        number(fields, "problems"),
+        lost,
         fields.get("held").sameBytes(Value.TRUE));
   }
 
@@ -92,7 +99,8 @@ public record SpanReport(
         .put("place", place)
         .putDocs("spans", spans.stream().map(Span::toDoc).toList())
         .put("backupAsOf", backupAsOf)
-        .put("problems", problems).putTexts("lost", lost)
+        .put("problems", problems)
+        .putTexts("lost", lost)
         .put("held", held)
         .build();
   }
