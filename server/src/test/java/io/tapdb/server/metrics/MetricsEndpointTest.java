@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import io.tapdb.replica.history.SpanReport;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.ServerProcess;
 import io.tapdb.testkit.Eventually;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -95,13 +97,18 @@ final class MetricsEndpointTest {
       assertThat(figures(scrape(port)).get("tapdb_backup_oplog_age_seconds")).isNaN();
       long backup = client.run("admin", BackupRequests.open()).get("id").int64();
       client.run("admin", BackupRequests.complete(backup, 0));
-      client.run("admin", BackupRequests.stored(System.currentTimeMillis()));
+      long now = System.currentTimeMillis();
+      client.run("admin", BackupRequests.stored(now));
+      List<SpanReport.Span> spans = List.of(new SpanReport.Span(now - 5000, now));
+      SpanReport report = new SpanReport("nightly", spans, now, 1, List.of("older"), false);
+      client.run("admin", BackupRequests.restorable(report.toDoc(), 0));
       client.run("admin", Json.parse("{scrub: 1}"));
       // a gauge may leave its value and return to it between the two looks at the status
       Eventually.passes(() -> assertScrapeIsStatus(client, port));
       Map<String, Double> scraped = figures(scrape(port));
       assertThat(scraped.get("tapdb_operations_total/insert")).isEqualTo(2);
       assertThat(scraped)
+          .containsEntry("tapdb_backup_restorable_seconds", 5.0)
           .containsEntry("tapdb_transactions_open", 1.0)
           .containsEntry("tapdb_transactions_aborted_total/bySession", 1.0);
       assertThat(scraped).containsKeys("process_uptime_seconds", "jvm_threads_live_threads");
