@@ -58,7 +58,8 @@ public final class CurrentOpCommand extends Command {
         own && !invocation.identity().isLoggedIn()
             ? rows.of(invocation.connection())
             : rows.all(
-                new OperationRows.Wanted(all, cursors, true, own ? invocation.identity() : null));
+                new OperationRows.Wanted(
+                    all, cursors, true, false, own ? invocation.identity() : null));
     shown.stream().filter(filter).forEach(reply::add);
     reply.close();
     if (writeLock.count() > 0) {

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 /** Describes the operations in progress, and on request idle connections and cursors. */
 public final class OperationRows {
   private static final long MILLIS = 1000;
+  private static final int SHORT_COMMAND_BYTES = 1000;
 
   private final Membership member;
   private final OperationRegistry operations;
@@ -50,10 +51,15 @@ public final class OperationRows {
    * @param idleConnections connections without a request
    * @param idleCursors cursors without a request
    * @param idleSessions sessions with an open transaction but without a request
+   * @param shortCommands whether commands are truncated sooner than usual
    * @param user the only user that is of interest; null for all, and for the work of the node
    */
   public record Wanted(
-      boolean idleConnections, boolean idleCursors, boolean idleSessions, Identity user) {
+      boolean idleConnections,
+      boolean idleCursors,
+      boolean idleSessions,
+      boolean shortCommands,
+      Identity user) {
     boolean shows(Identity owner) {
       return user == null || user.isSameUser(owner);
     }
@@ -84,7 +90,7 @@ public final class OperationRows {
   List<Doc> of(Connection connection) {
     return operations().stream()
         .filter(each -> each.connection() == connection)
-        .map(this::operation)
+        .map(each -> operation(each, false))
         .toList();
   }
 
@@ -94,7 +100,7 @@ public final class OperationRows {
     List<Doc> rows = new ArrayList<>();
     operations.stream()
         .filter(each -> wanted.shows(each.identity()))
-        .forEach(each -> rows.add(operation(each)));
+        .forEach(each -> rows.add(operation(each, wanted.shortCommands())));
     InitialSyncStatus copy = member.recoveryHistory().copy();
     if (wanted.user() == null && copy != null && copy.isRunning()) {
       rows.add(initialSync(copy));
@@ -152,7 +158,7 @@ public final class OperationRows {
     return row.put("currentOpTime", Instant.ofEpochMilli(clock.millis()).toString());
   }
 
-  private Doc operation(RunningOperation operation) {
+  private Doc operation(RunningOperation operation, boolean isShort) {
     long micros = operation.runningNanos() / 1000;
     DocWriter row =
         user(operation.identity(), row(operation.connection(), true))
@@ -161,7 +167,8 @@ public final class OperationRows {
             .put("microsecs_running", micros)
             .put("op", OperationRecord.kind(operation.command().firstName()))
             .put("ns", OperationRecord.namespace(operation));
-    TruncatedCommand.write("command", operation.command(), row);
+    int maxBytes = isShort ? SHORT_COMMAND_BYTES : TruncatedCommand.MAX_BYTES;
+    TruncatedCommand.write("command", operation.command(), maxBytes, row);
     if (!operation.planSummary().isEmpty()) {
       row.put("planSummary", operation.planSummary());
     }
@@ -212,7 +219,7 @@ public final class OperationRows {
     Value id = operation.command().get("getMore");
     OpenCursor cursor = id.isNumber() ? cursors.find(Numbers.toLong(id)) : null;
     if (cursor != null && cursor.owner().identity().isSameUser(operation.identity())) {
-      cursor(cursor, row);
+      openCursor(cursor, row).put("operationUsingCursorId", operation.id()).close();
     }
   }
 
@@ -258,11 +265,10 @@ public final class OperationRows {
     if (cursor.session() != null) {
       row.put("lsid", cursor.session().lsid());
     }
-    cursor(cursor, row.put("heldBytes", cursor.heldBytes()));
-    return row.build();
+    return openCursor(cursor, row.put("heldBytes", cursor.heldBytes())).close().build();
   }
 
-  private static void cursor(OpenCursor cursor, DocWriter row) {
+  private static DocWriter openCursor(OpenCursor cursor, DocWriter row) {
     OpenCursor.Account account = cursor.account();
     row.open("cursor")
         .put("cursorId", cursor.id())
@@ -277,6 +283,6 @@ public final class OperationRows {
       row.open("changeStream").put("lagSeconds", stream.lagSeconds()).close();
     }
     TruncatedCommand.write("originatingCommand", cursor.keeping().request(), row);
-    row.close();
+    return row;
   }
 }

@@ -29,17 +29,15 @@ public record NodeReports(
   private static final int WRONG_PLACE = ErrorCode.INVALID_NAMESPACE.code();
   private static final Namespace SESSION_LIST = new Namespace("config", "system.sessions");
 
-  /**
-   * The last three have no effect: there are no routers, and long commands are always truncated.
-   */
+  /** The last two have no effect, because there are no routers. */
   private static final Set<String> CURRENT_OP_FIELDS =
       Set.of(
           "allUsers",
           "idleConnections",
           "idleCursors",
           "idleSessions",
-          "localOps",
           "truncateOps",
+          "localOps",
           "targetAllNodes");
 
   private static final Set<String> CATALOG_FIELDS =
@@ -58,6 +56,7 @@ public record NodeReports(
             given.flag("idleConnections", false),
             given.flag("idleCursors", false),
             given.flag("idleSessions", true),
+            given.flag("truncateOps", false),
             given.flag("allUsers", false) || !invocation.isRestricted()
                 ? null
                 : invocation.identity()));

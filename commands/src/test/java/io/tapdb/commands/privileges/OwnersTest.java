@@ -141,6 +141,8 @@ class OwnersTest {
     Doc own = Caller.user(node, "ann").ok("admin", "{currentOp: 1, $ownOps: true, op: 'getmore'}");
     assertThat(TestNode.show(own, "inprog.0.effectiveUsers"))
         .isEqualTo("[{\"user\": \"ann\", \"db\": \"admin\"}]");
+    assertThat(TestNode.show(own, "inprog.0.cursor.operationUsingCursorId"))
+        .isEqualTo(TestNode.show(own, "inprog.0.opid"));
     String kill = "{killOp: 1, op: " + TestNode.show(own, "inprog.0.opid") + "}";
     bob.refused("admin", kill);
     assertThat(waiting.isDone()).isFalse();

@@ -27,7 +27,12 @@ public final class TruncatedCommand {
 
   /** Writes the command as a field with that name. */
   public static void write(String name, Doc command, DocWriter into) {
-    into.put(name, of(command, command, command.get(COMMENT), false));
+    write(name, command, MAX_BYTES, into);
+  }
+
+  /** The same with a limit below {@link #MAX_BYTES}. */
+  public static void write(String name, Doc command, int maxBytes, DocWriter into) {
+    into.put(name, of(command, command, command.get(COMMENT), false, maxBytes));
   }
 
   /**
@@ -37,13 +42,17 @@ public final class TruncatedCommand {
    * @param named whether a long one still begins with its first field, as in MongoDB's log
    */
   static Doc of(Doc command, Doc part, Value comment, boolean named) {
+    return of(command, part, comment, named, MAX_BYTES);
+  }
+
+  private static Doc of(Doc command, Doc part, Value comment, boolean named, int maxBytes) {
     Value kept = comment.length() <= MAX_COMMENT_BYTES ? comment : Value.MISSING;
     boolean hasOwn = part.has(COMMENT);
-    if (part.length() - (hasOwn ? kept.length() : 0) <= MAX_BYTES) {
+    if (part.length() - (hasOwn ? kept.length() : 0) <= maxBytes) {
       return Secrets.maskBeginning(command, hasOwn || kept.isMissing() ? part : with(part, kept));
     }
     DocWriter beginning = new DocWriter(2 * MAX_BYTES);
-    copy(part, MAX_BYTES, beginning);
+    copy(part, maxBytes, beginning);
     Doc masked = Secrets.maskBeginning(command, with(beginning.build(), kept));
     Doc quoted = masked.without(COMMENT);
     DocWriter shown = new DocWriter(2 * MAX_BYTES);
@@ -52,7 +61,7 @@ public final class TruncatedCommand {
     }
     String text = quoted.toString();
     return shown
-        .put("$truncated", text.substring(0, Math.min(text.length(), MAX_BYTES)))
+        .put("$truncated", text.substring(0, Math.min(text.length(), maxBytes)))
         .put(COMMENT, masked.get(COMMENT))
         .build();
   }

@@ -80,6 +80,17 @@ class NodeStagesTest {
   }
 
   @Test
+  void truncateOpsShortensACommandSooner() throws IOException {
+    String padding = ", {$match: {op: {$ne: '" + "x".repeat(2000) + "'}}}";
+    for (boolean truncates : List.of(false, true)) {
+      String stage = "{$currentOp: {truncateOps: " + truncates + "}}";
+      Doc reply = onAdmin("{aggregate: 1, pipeline: [" + stage + padding + "], cursor: {}}");
+      assertThat(RawClient.batch(reply).getFirst().get("command").doc().has("$truncated"))
+          .isEqualTo(truncates);
+    }
+  }
+
+  @Test
   void cursorsThatNobodyReadsFromAreShownIfWanted() throws IOException {
     long id = client.ok("{find: 'c', batchSize: 1}").get("cursor").doc().get("id").int64();
     assertThat(currentOp("{}")).noneMatch(row -> row.get("type").string().equals("idleCursor"));
