@@ -114,8 +114,8 @@ final class TransactionStatement<R> implements LaneItem {
       transaction.releaseStatementMemory();
       throw thrown;
     }
-    task.operation().planned();
     if (valid) {
+      task.operation().planned();
       submit();
     } else {
       retry(memoryOnly);
@@ -177,6 +177,7 @@ final class TransactionStatement<R> implements LaneItem {
     } else {
       // the lane sees to it that its documents do not change while it is planned
       needsReplan = true;
+      task.operation().planned();
       submit();
     }
   }
