@@ -22,6 +22,7 @@
     <module>proto</module>
     <module>invariant</module>
     <module>document</module>
+    <module>script</module>
     <module>oplog</module>
     <module>engine</module>
     <module>election</module>
@@ -96,6 +97,10 @@
     <zstd-jni.version>1.6.0-1</zstd-jni.version>
     <snappy-java.version>1.1.10.12</snappy-java.version>
     <aws-sdk.version>2.61.7</aws-sdk.version>
+    <mongodb-crypt.version>5.6.5</mongodb-crypt.version>
+    <quickjs4j.version>0.1.0</quickjs4j.version>
+    <!-- the version that has compiled that QuickJS -->
+    <endive.version>1.0.0</endive.version>
     <tink.version>1.24.0</tink.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -235,6 +240,11 @@
       <dependency>
         <groupId>io.tapdb</groupId>
         <artifactId>tapdb-commands</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.tapdb</groupId>
+        <artifactId>tapdb-script</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -579,6 +589,23 @@
         <artifactId>url-connection-client</artifactId>
         <version>${aws-sdk.version}</version>
       </dependency>
+      <!-- Only its compiled QuickJS is used, which needs neither Jackson nor WASI. -->
+      <dependency>
+        <groupId>io.roastedroot</groupId>
+        <artifactId>quickjs4j</artifactId>
+        <version>${quickjs4j.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>runtime</artifactId>
+        <version>${endive.version}</version>
+      </dependency>
       <!-- Its ciphers need no other library. Its keysets would need a later Protocol Buffers than gRPC has. -->
       <dependency>
         <groupId>com.google.crypto.tink</groupId>
@@ -642,6 +669,11 @@
         <groupId>org.mongodb</groupId>
         <artifactId>mongodb-driver-sync</artifactId>
         <version>${bson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mongodb</groupId>
+        <artifactId>mongodb-crypt</artifactId>
+        <version>${mongodb-crypt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

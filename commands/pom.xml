@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-script</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-testkit</artifactId>
       <scope>test</scope>
     </dependency>

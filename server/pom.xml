@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-script</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tapdb</groupId>
       <artifactId>tapdb-search</artifactId>
     </dependency>
     <dependency>

@@ -30,5 +30,7 @@ export default [
     files: ["page/*.js", "page/view/*.js"],
     languageOptions: { globals: { ...globals.browser, uPlot: "readonly", d3: "readonly" } },
   },
+  // running what clients send is its job
+  { files: ["script/source.js"], rules: { "no-eval": "off" } },
   { files: ["*.js"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

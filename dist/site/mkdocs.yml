@@ -63,6 +63,8 @@ nav:
       - docs/use/fusion.md
       - docs/use/geospatial.md
       - docs/use/collation.md
+      - docs/use/javascript.md
+      - docs/use/field-encryption.md
       - docs/use/integrations.md
   - Operate:
       - docs/operate/production.md

@@ -162,6 +162,9 @@ podSecurityContext:
   seccompProfile:
     type: RuntimeDefault
 
+# Lets requests run JavaScript, as in $where and mapReduce.
+javascriptEnabled: false
+
 # Further options of tapdb start, such as [--oplogSize=4096], and variables, such as TAPDB_JAVA_OPTS.
 extraArgs: []
 extraEnv: []

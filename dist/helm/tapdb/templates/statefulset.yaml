@@ -109,6 +109,9 @@ spec:
             {{- with include "tapdb.identityProviders" . }}
             - {{ print "--setParameter=oidcIdentityProviders=" . | quote }}
             {{- end }}
+            {{- if .Values.javascriptEnabled }}
+            - --javascript
+            {{- end }}
             {{- range .Values.extraArgs }}
             - {{ quote . }}
             {{- end }}

@@ -61,7 +61,8 @@ final class AdminCommands {
             node.workers().reserve(),
             node.access(),
             facts),
-        new BuildInfoCommand(node.limits(), node.process()),
+        new BuildInfoCommand(
+            node.limits(), node.process(), node.parameters().javascriptEnabled.get()),
         new HostInfoCommand(node.process()),
         new WhatsMyUriCommand(),
         new ConnPoolStatsCommand(),
@@ -102,7 +103,7 @@ final class AdminCommands {
         new FsyncUnlockCommand(data, writeLock),
         new LockInfoCommand(writeLock),
         new ShardingStateCommand(),
-        new FeaturesCommand(data),
+        new FeaturesCommand(data, node.parameters().javascriptEnabled.get()),
         new AutoCompactCommand(),
         new ShutdownCommand(new ShutdownSequence(node), node.process(), node.log()),
         new ConfigureFailPointCommand(node.parameters(), node.failPoints()),

@@ -63,6 +63,7 @@ import io.tapdb.commands.document.FindCommand;
 import io.tapdb.commands.document.GetMoreCommand;
 import io.tapdb.commands.document.InsertCommand;
 import io.tapdb.commands.document.KillCursorsCommand;
+import io.tapdb.commands.document.MapReduceCommand;
 import io.tapdb.commands.document.MirroredReadCommand;
 import io.tapdb.commands.document.UpdateCommand;
 import io.tapdb.commands.document.WritingAggregation;
@@ -221,7 +222,7 @@ public final class Commands {
 
   private ServerStatusCommand status(
       CommandTable table, BackupSource backups, History history, boolean volatileStore) {
-    StoreStatus store = new StoreStatus(data, volatileStore);
+    StoreStatus store = new StoreStatus(data, volatileStore, node.parameters());
     List<ServerStatusCommand.Section> sections =
         new ArrayList<>(
             StatusSections.of(node, table, transactions, collectionLinks, backups, store));
@@ -262,6 +263,8 @@ public final class Commands {
             stages(),
             new WritingAggregation(writeServices(), node.requestHooks().flow()),
             changeStreams()),
+        new MapReduceCommand(
+            reads, options, new WritingAggregation(writeServices(), node.requestHooks().flow())),
         new CountCommand(reads, options),
         new DistinctCommand(reads, options),
         new DataSizeCommand(data, options, node.clock()),

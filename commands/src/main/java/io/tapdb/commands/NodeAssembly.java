@@ -46,6 +46,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.replica.script.NodeScripting;
 import io.tapdb.replica.scrub.SmallFileMender;
 import io.tapdb.replica.scrub.WatchedDisk;
 import io.tapdb.replica.session.ClusterClock;
@@ -119,7 +120,8 @@ final class NodeAssembly {
     this.data =
         NodeData.open(
             ports, settings, files, rules.transactions(), memory, UserDirectoryCache::tryReading);
-    this.operations = new OperationRegistry(ports.clock(), memory);
+    this.operations =
+        new OperationRegistry(ports.clock(), memory, new NodeScripting(ports, parameters, data));
     this.cursors =
         new Cursors(
             ports.random(), ports.clock(), settings.limits().openCursors(), memory.cursors());

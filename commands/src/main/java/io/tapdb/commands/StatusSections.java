@@ -84,12 +84,24 @@ final class StatusSections {
     sections.add(new Section("transactions", true, transactions::write));
     sections.add(new Section("transportSecurity", true, node.process().transport()::versions));
     sections.add(new Section("writesStopped", true, into -> writePath.sample().write(into)));
-    if (member.isInSet()) {
-      sections.add(new Section("electionMetrics", true, set::electionMetrics));
-      sections.add(new Section("repl", true, set::repl));
-    }
+    sections.add(wiredTiger(node, store));
+    sections.addAll(member.isInSet() ? ofSet(set) : List.of());
     sections.addAll(onRequest(node, store));
     return sections;
+  }
+
+  private static List<Section> ofSet(SetStatus set) {
+    return List.of(
+        new Section("electionMetrics", true, set::electionMetrics),
+        new Section("repl", true, set::repl));
+  }
+
+  private static Section wiredTiger(NodeContext node, StoreStatus store) {
+    return new Section(
+        "wiredTiger",
+        true,
+        store::reportsWiredTiger,
+        (options, into) -> store.wiredTiger(node.operations().all().size(), into));
   }
 
   /** The sections that a request has to ask for. */

@@ -37,6 +37,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.replica.sync.HeapRollbackFiles;
+import io.tapdb.script.QuickJs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -193,6 +194,7 @@ public final class TestNode implements AutoCloseable {
             disk,
             new HeapStores(base, localBase, new HeapRollbackFiles()),
             HeapSpill::new,
+            new QuickJs(),
             real == null ? clock : machineClock(),
             random,
             real == null ? stepped : real,

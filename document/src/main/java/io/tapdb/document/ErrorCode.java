@@ -88,6 +88,7 @@ public enum ErrorCode implements AnyErrorCode {
   INVALID_SSL_CONFIGURATION(140, "InvalidSSLConfiguration"),
   STALE_TERM(135, "StaleTerm"),
   CAPPED_POSITION_LOST(136, "CappedPositionLost"),
+  JS_INTERPRETER_FAILURE(139, "JSInterpreterFailure"),
   EXCEEDED_MEMORY_LIMIT(146, "ExceededMemoryLimit"),
   READ_CONCERN_MAJORITY_NOT_ENABLED(148, "ReadConcernMajorityNotEnabled"),
   MAX_STALENESS_OUT_OF_RANGE(160, "MaxStalenessOutOfRange"),

@@ -8,8 +8,6 @@ public final class LeftOut {
   /** What to append to the message that refuses a name; empty if the name is simply unknown. */
   public static String because(String name) {
     return switch (name) {
-      case "$where", "$function", "$accumulator", "mapReduce" ->
-          ": this server runs no JavaScript; use aggregation expressions, in a filter with $expr";
       case "$listSampledQueries", "$shardedDataDistribution" ->
           ": it is for sharded clusters, and this server has no sharding";
       case "$rerank" -> ": it calls a hosted model; order the results in your program";
@@ -19,11 +17,14 @@ public final class LeftOut {
       case "$operationMetrics" -> ": resources are not counted by database; use top";
 
       case "encryptedFields",
+          "encryptionInformation",
+          "compactStructuredEncryptionData",
+          "cleanupStructuredEncryptionData",
           "$encStrContains",
           "$encStrEndsWith",
           "$encStrNormalizedEq",
           "$encStrStartsWith" ->
-          ": this server has no Queryable Encryption; decrypt such data";
+          ": this server has no Queryable Encryption; let the driver encrypt the fields";
       case "geoHaystack" -> ": MongoDB 5.0 has removed it too; use a 2d index";
       default -> "";
     };

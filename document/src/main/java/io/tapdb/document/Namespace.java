@@ -14,7 +14,10 @@ public record Namespace(String database, String collection) {
   private static final String PROFILE = "system.profile";
   private static final String VIEWS = "system.views";
   private static final String BUCKETS = "system.buckets.";
-  private static final String FUNCTIONS = "system.js";
+
+  /** The collection with the stored functions of a database. */
+  public static final String FUNCTIONS = "system.js";
+
   private static final String UNFINISHED = "system.tmp.agg_out.";
   private static final String UNFINISHED_CLONE = "system.tmp.clone.";
   private static final int MAX_BYTES = 255;

@@ -64,6 +64,27 @@ public interface Operation {
     return Value.array(Doc.EMPTY);
   }
 
+  /**
+   * Throws unless it may run JavaScript, which only a client's request can.
+   *
+   * @param code of the error on a node that has JavaScript turned off
+   */
+  default void checkJavaScript(AnyErrorCode code) {
+    throw withoutJavaScript();
+  }
+
+  /**
+   * Runs its JavaScript. Ask anew for each call: a thread that others need soon gets {@link
+   * WouldBlock}.
+   */
+  default Scripts scripts() {
+    throw withoutJavaScript();
+  }
+
+  private static TapdbException withoutJavaScript() {
+    return new TapdbException(ErrorCode.BAD_VALUE, "JavaScript is not allowed in this context");
+  }
+
   /** Whether it may write while the writes of users are blocked. */
   default boolean bypassesWriteBlock() {
     return false;

@@ -93,6 +93,13 @@ public final class WorkMeter {
     limit(-1);
   }
 
+  /** Throws {@link WouldBlock} under a {@link #limit}; before work of unknown length. */
+  public void requireTime() {
+    if (checksLeft >= 0) {
+      throw WouldBlock.INSTANCE;
+    }
+  }
+
   /** Counts a step that may take some microseconds. */
   public void step() {
     count(STEP);

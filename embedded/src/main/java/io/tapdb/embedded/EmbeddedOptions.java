@@ -74,6 +74,11 @@ public record EmbeddedOptions(
     return new EmbeddedOptions(members, name, directory, ports, timeout, parameters);
   }
 
+  /** Turns server-side JavaScript on, as {@code --javascript} does. */
+  public EmbeddedOptions withJavaScript() {
+    return withParameter("javascriptEnabled", true);
+  }
+
   /** Sets a parameter on all members, as {@code --setParameter} does. */
   public EmbeddedOptions withParameter(String parameter, Object value) {
     Map<String, String> all = new HashMap<>(parameters);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.CostlySearch;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
+import io.tapdb.document.Scripts;
 import io.tapdb.document.Wait;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.WouldBlock;
@@ -126,6 +128,20 @@ public final class ShortOperation implements Operation {
   @Override
   public boolean bypassesWriteBlock() {
     return operation.bypassesWriteBlock();
+  }
+
+  @Override
+  public void checkJavaScript(AnyErrorCode code) {
+    operation.checkJavaScript(code);
+  }
+
+  @Override
+  public Scripts scripts() {
+    if (limited) {
+      requireTime(this);
+    }
+    meter.requireTime();
+    return operation.scripts();
   }
 
   @Override

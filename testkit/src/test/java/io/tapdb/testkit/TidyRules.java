@@ -26,7 +26,7 @@ final class TidyRules {
   static final Set<String> MODULES =
       Set.of(
           ("testkit proto document oplog engine election flowcontrol mirrorreads replica server"
-                  + " links backup commands search embedded driver shell backupstore tools"
+                  + " links backup commands script search embedded driver shell backupstore tools"
                   + " invariant sim harness perf acceptance dist")
               .split(" "));
 

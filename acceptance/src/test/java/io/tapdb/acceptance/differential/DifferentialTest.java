@@ -51,6 +51,7 @@ class DifferentialTest {
         if (System.getProperty("rule") == null && (seed - 1) % SEEDS < EXTRA_SEEDS) {
           search.compare("SERIES", seed);
           search.compare("AROUND", seed);
+          search.compare("JAVASCRIPT", seed);
         }
         search.compare(System.getProperty("rule", "SCRIPT"), seed++);
       } while (seed - first < maxSeeds

@@ -54,6 +54,10 @@ final class Requests {
 
   /** Whether its results have one right order: they are events, or sorted without ties. */
   static boolean definesOrder(BsonDocument command) {
+    if (command.containsKey("mapReduce")) {
+      // its sort is that of the input
+      return false;
+    }
     boolean isDefined =
         command.containsKey("getMore") || opensStream(command) || breaksTies(command.get("sort"));
     for (BsonDocument stage : stages(command)) {

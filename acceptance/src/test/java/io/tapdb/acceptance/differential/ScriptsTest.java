@@ -12,7 +12,7 @@ class ScriptsTest {
   @Test
   void everyRuleIsUsed() {
     assertThat(
-            Stream.of("SCRIPT", "SERIES", "AROUND")
+            Stream.of("SCRIPT", "SERIES", "AROUND", "JAVASCRIPT")
                 .flatMap(rule -> Search.SCRIPTS.reachableFrom(rule).keySet().stream()))
         .containsAll(Search.SCRIPTS.names());
   }

@@ -14,7 +14,8 @@ final class Servers {
   private Servers() {}
 
   static ServerSet node(Path directory) throws IOException {
-    return ServerSet.start(Product.TAPDB, directory.resolve("tapdb/rs0"), 1, 2048, OPLOG);
+    return ServerSet.start(
+        Product.TAPDB, directory.resolve("tapdb/rs0"), 1, 2048, OPLOG, "--javascript");
   }
 
   static ServerSet mongod(Path directory) throws IOException {

@@ -169,6 +169,16 @@ class ChartTest {
         .containsExactlyInAnyOrder("backup", "follow");
   }
 
+  @Test
+  void javaScriptIsOffUnlessAValueTurnsItOn() throws Exception {
+    for (boolean on : List.of(false, true)) {
+      Manifest objects =
+          programs.render("tls.mode=disabled" + (on ? ",javascriptEnabled=true" : ""));
+      assertThat(objects.where("kind", "StatefulSet").text("spec").contains("--javascript"))
+          .isEqualTo(on);
+    }
+  }
+
   /** Argo CD has no look-ups, creates a deleted job again, and prunes what Helm would keep. */
   @Test
   void argoCdNeitherRestoresNorDeletesTheBackups() throws Exception {

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * begins with that round, and {@code -Dminutes=M} sets the length of the soak form.
  */
 class GeneratedOverloadsTest {
-  private static final SetShape SHAPE = SetShape.of(3).withHeap(512);
+  private static final SetShape SHAPE =
+      SetShape.of(3).withHeap(512).withParameter("javascriptEnabled", true);
   private static final long MAX_DISK_BYTES = 12L << 30;
 
   /** Commands that the grammar lacks on purpose. */

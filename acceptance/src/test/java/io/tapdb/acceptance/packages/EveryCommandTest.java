@@ -113,7 +113,7 @@ class EveryCommandTest {
     node =
         shell.start(
             "TAPDB_INITDB_ROOT_USERNAME=søren TAPDB_INITDB_ROOT_PASSWORD=κλειδί"
-                + " start --config node.conf");
+                + " start --config node.conf --javascript");
 
     String place = "127.0.0.1:" + node.port() + "/shop?" + PATIENT;
     shell.define("anonymous", "tapdb://" + place);
@@ -132,7 +132,10 @@ class EveryCommandTest {
     }
   }
 
-  /** Collations, stemmers, geometry, decimals, percentiles, time zones, the shell's locales. */
+  /**
+   * Collations, stemmers, geometry, decimals, percentiles, time zones, the shell's locales,
+   * scripts.
+   */
   private void queries() throws Exception {
     String output =
         shell.run(
@@ -152,12 +155,14 @@ class EveryCommandTest {
                         hour: {$hour: {date: new Date(0), timezone: "Asia/Seoul"}}}}]).toArray()[0];
               print(all.n, all.e, all.hour);
               print(new Date(0).toLocaleTimeString("de", {timeZone: "Asia/Tokyo"}), /ü+/u.test("Zürich"));
+              print(db.städte.mapReduce(function () { emit(0, this._id.length) },
+                function (key, all) { return Array.sum(all) }, {out: {inline: 1}}).results[0].value);
               db.createUser({user: "clerk", pwd: "plain", roles: ["read"]});
               void db.getSiblingDB("$external").createUser(
                 {user: "CN=reader,O=Clients", roles: [{role: "root", db: "admin"}]})'
             """);
 
-    assertThat(output).isEqualTo("Örebro\nZürich\nÖrebro\n1 2.718 9\n09:00:00 true\n");
+    assertThat(output).isEqualTo("Örebro\nZürich\nÖrebro\n1 2.718 9\n09:00:00 true\n12\n");
   }
 
   private void loginsAndCompressions() throws Exception {

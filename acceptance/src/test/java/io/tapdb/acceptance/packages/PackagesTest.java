@@ -74,7 +74,7 @@ class PackagesTest {
   }
 
   @Test
-  void theEmbeddedLibraryHasTheNoticeAndNoJavaScriptEngine(Packages packages) throws IOException {
+  void theEmbeddedLibraryHasTheNoticeAndNoEngineOfTheShell(Packages packages) throws IOException {
     Assumptions.assumeTrue(
         Files.exists(Build.PROJECT.resolve("embedded/target/content")),
         "run mvn package -pl embedded -am");

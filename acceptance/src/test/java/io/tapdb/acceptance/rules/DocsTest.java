@@ -70,6 +70,8 @@ class DocsTest {
           "MapDB",
           "Arena",
           "GraalJS",
+          "QuickJS",
+          "WebAssembly",
           "GeoJSON",
           "LineString",
           "GeometryCollection",
@@ -112,8 +114,10 @@ class DocsTest {
   private static final String SECURITY_SETTINGS =
       "server/src/main/java/io/tapdb/server/config/SecuritySetting.java";
 
-  /** This page names JavaScript types. */
   private static final String SHELL_PAGE = "docs/use/shell.md";
+
+  private static final Set<String> PAGES_WITH_TYPES_OF_JAVASCRIPT =
+      Set.of(SHELL_PAGE, "docs/use/javascript.md");
 
   private static List<Source> pages;
   private static Map<String, Set<String>> types;
@@ -142,7 +146,7 @@ class DocsTest {
     assertThat(pages).hasSizeGreaterThan(10);
     List<String> wrong = new ArrayList<>();
     pages.stream()
-        .filter(page -> !page.path().equals(SHELL_PAGE))
+        .filter(page -> !PAGES_WITH_TYPES_OF_JAVASCRIPT.contains(page.path()))
         .forEach(page -> wrong.addAll(Docs.unknownTypes(page, types, others)));
     assertThat(wrong).isEmpty();
   }

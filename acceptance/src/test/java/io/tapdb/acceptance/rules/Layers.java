@@ -39,6 +39,7 @@ final class Layers {
           "links",
           "backup",
           "commands",
+          "script",
           "search");
 
   /** The modules that each module may import. */
@@ -61,6 +62,7 @@ final class Layers {
           "org.rocksdb..", Set.of("engine"),
           "org.apache.lucene.index..", Set.of("search", "perf"),
           "net.openhft..", Set.of("engine"),
+          "run.endive..", Set.of("script"),
           "software.amazon..", Set.of("backupstore"),
           "com.google.crypto..", Set.of("backupstore"),
           "io.micrometer..", Set.of("server"));
@@ -68,7 +70,7 @@ final class Layers {
   /** The top-level packages of replica, each with its subpackages, from the bottom up. */
   static final List<String> REPLICA_PACKAGES =
       List.of(
-          ("fitness identity level peer port periodic data parameter session sync slow shape"
+          ("fitness identity level peer port periodic data parameter script session sync slow shape"
                   + " member concern flow mirroredread health changestream auth node scrub history"
                   + " compare")
               .split(" "));
@@ -95,7 +97,8 @@ final class Layers {
     allowed.put("commands", with(logic, "replica", "links", "backup"));
     Set<String> node = with(logic, "replica", "links", "backup", "commands");
     allowed.put("search", Set.of("invariant", "document", "oplog", "engine"));
-    allowed.put("server", with(node, "search", "proto"));
+    allowed.put("script", Set.of("invariant", "document"));
+    allowed.put("server", with(node, "script", "search", "proto"));
     allowed.put("embedded", with(node, "server"));
     allowed.put("driver", Set.of("proto"));
     allowed.put("shell", Set.of("proto", "driver"));

@@ -67,6 +67,7 @@ final class SampleNode implements AutoCloseable {
             directory.resolve("data"),
             "--replSet=rs0",
             "--oplogSize=64",
+            "--javascript",
             "--setParameter=clusterReplicationSlaveNum=1",
             "--auditDestination=file",
             "--auditPath=" + directory.resolve("audit.log"),

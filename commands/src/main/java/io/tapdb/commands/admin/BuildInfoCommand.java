@@ -24,11 +24,13 @@ public final class BuildInfoCommand extends Command {
 
   private final Limits limits;
   private final ProcessFacts process;
+  private final boolean runsJavaScript;
 
-  public BuildInfoCommand(Limits limits, ProcessFacts process) {
+  public BuildInfoCommand(Limits limits, ProcessFacts process, boolean runsJavaScript) {
     super(SPEC);
     this.limits = limits;
     this.process = process;
+    this.runsJavaScript = runsJavaScript;
   }
 
   @Override
@@ -37,9 +39,9 @@ public final class BuildInfoCommand extends Command {
         new DocWriter()
             .put("version", PROTOCOL_VERSION)
             .put("tapdbVersion", process.version())
-            // what MongoDB reports when it was built without these
+            // what MongoDB reports when it was built without one
             .put("gitVersion", "nogitversion")
-            .put("javascriptEngine", "none")
+            .put("javascriptEngine", runsJavaScript ? "quickjs" : "none")
             .openArray("modules")
             .close()
             .openArray("versionArray")

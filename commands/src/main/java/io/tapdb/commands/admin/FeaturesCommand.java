@@ -7,7 +7,7 @@ import io.tapdb.commands.dispatch.Invocation;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.data.NodeData;
 
-/** Tells older tools about the node; the reply has no {@code js}, as it runs no JavaScript. */
+/** Tells older tools about the node; the reply has {@code js} if it runs JavaScript. */
 public final class FeaturesCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("features", "shows the node's part of the ObjectIds that it makes")
@@ -17,14 +17,20 @@ public final class FeaturesCommand extends Command {
           .build();
 
   private final NodeData data;
+  private final boolean runsJavaScript;
 
-  public FeaturesCommand(NodeData data) {
+  public FeaturesCommand(NodeData data, boolean runsJavaScript) {
     super(SPEC);
     this.data = data;
+    this.runsJavaScript = runsJavaScript;
   }
 
   @Override
   public void run(Invocation invocation) {
-    invocation.reply(new DocWriter().put("oidMachine", data.engine().writes().idMachine()));
+    DocWriter reply = new DocWriter();
+    if (runsJavaScript) {
+      reply.open("js").put("utf8", true).close();
+    }
+    invocation.reply(reply.put("oidMachine", data.engine().writes().idMachine()));
   }
 }

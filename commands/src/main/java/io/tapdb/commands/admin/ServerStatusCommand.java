@@ -15,6 +15,7 @@ import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.ProcessFacts;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -38,9 +39,16 @@ public final class ServerStatusCommand extends Command {
    * One section of the reply.
    *
    * @param byDefault whether it is shown to clients that do not ask for it
+   * @param exists whether the node has it now
    * @param content writes its fields, given the options that the request has under its name
    */
-  public record Section(String name, boolean byDefault, BiConsumer<Doc, DocWriter> content) {
+  public record Section(
+      String name, boolean byDefault, BooleanSupplier exists, BiConsumer<Doc, DocWriter> content) {
+    /** A section that the node always has. */
+    public Section(String name, boolean byDefault, BiConsumer<Doc, DocWriter> content) {
+      this(name, byDefault, () -> true, content);
+    }
+
     /** A section without options. */
     public Section(String name, boolean byDefault, Consumer<DocWriter> content) {
       this(name, byDefault, (options, into) -> content.accept(into));
@@ -74,7 +82,7 @@ public final class ServerStatusCommand extends Command {
     boolean all = isSet(command.get("all"), false);
     for (Section each : sections) {
       Value asked = command.get(each.name());
-      if (isSet(asked, each.byDefault() ? !none : all)) {
+      if (isSet(asked, each.byDefault() ? !none : all) && each.exists().getAsBoolean()) {
         each.content()
             .accept(asked.isDocument() ? asked.doc() : Doc.EMPTY, reply.open(each.name()));
         reply.close();

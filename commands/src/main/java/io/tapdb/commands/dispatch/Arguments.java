@@ -2,6 +2,7 @@
 package io.tapdb.commands.dispatch;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.LeftOut;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
@@ -136,7 +137,11 @@ public final class Arguments {
   private TapdbException unknown(String field) {
     return new TapdbException(
         ErrorCode.IDL_UNKNOWN_FIELD,
-        "BSON field '" + name + "." + field + "' is an unknown field.");
+        "BSON field '" + name + "." + field + "' is an unknown field" + endOfRefusal(field));
+  }
+
+  private static String endOfRefusal(String field) {
+    return LeftOut.because(field).isEmpty() ? "." : LeftOut.because(field);
   }
 
   public Doc document() {

@@ -26,7 +26,7 @@ public final class WritePrivileges {
     }
   }
 
-  static void bypass(AccessCheck request, Resource target) {
+  public static void bypass(AccessCheck request, Resource target) {
     if (request.arguments().flag(BYPASS, false)) {
       request.need(Action.BYPASS_DOCUMENT_VALIDATION, target);
     }

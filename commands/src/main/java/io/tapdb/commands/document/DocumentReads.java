@@ -138,6 +138,10 @@ public record DocumentReads(
     return data.engine().listings().isView(namespace);
   }
 
+  boolean isTimeSeries(Namespace namespace) {
+    return data.engine().listings().isTimeSeries(namespace);
+  }
+
   /** Fails if a write that is only explained would be refused because its target is a view. */
   void refuseView(Namespace namespace) {
     data.engine().listings().refuseView(namespace);

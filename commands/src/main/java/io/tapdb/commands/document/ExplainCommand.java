@@ -18,6 +18,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.UpdateStatement;
@@ -62,6 +63,10 @@ public final class ExplainCommand extends Command {
     switch (explained.doc().firstName()) {
       case "find", "count", "distinct" -> request.need(Action.FIND.onCollection());
       case "aggregate" -> PipelinePrivileges.ofAggregate(request);
+      case "mapReduce", "mapreduce" -> {
+        request.need(Action.FIND.onCollection());
+        MapReduceCommand.checkOutput(request);
+      }
       case "update" -> {
         request.need(Action.UPDATE.onCollection());
         WritePrivileges.ofUpdate(request);
@@ -124,6 +129,7 @@ public final class ExplainCommand extends Command {
       case "count" -> count(asked(explained, CountCommand.FIELDS, verbosity, invocation));
       case "distinct" -> distinct(asked(explained, DistinctCommand.FIELDS, verbosity, invocation));
       case "aggregate" -> aggregate(explained, verbosity, invocation);
+      case "mapReduce", "mapreduce" -> mapReduce(explained, verbosity, invocation);
       case "update" -> update(asked(explained, UpdateCommand.FIELDS, verbosity, invocation));
       case "delete" -> delete(asked(explained, DeleteCommand.FIELDS, verbosity, invocation));
       case "findAndModify", "findandmodify" ->
@@ -167,6 +173,12 @@ public final class ExplainCommand extends Command {
     VirtualCollections.refuse(namespace, name());
     return reads.explain(
         AggregateCommand.request(options, namespace, arguments), verbosity, invocation.operation());
+  }
+
+  private Doc mapReduce(Doc explained, Verbosity verbosity, Invocation invocation) {
+    AggregateRequest request = MapReduceCommand.prepare(reads, options, explained, invocation);
+    VirtualCollections.refuse(request.namespace(), name());
+    return reads.explain(request, verbosity, invocation.operation());
   }
 
   private Doc update(Asked asked) {

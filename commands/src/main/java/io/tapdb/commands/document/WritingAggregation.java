@@ -51,11 +51,6 @@ public final class WritingAggregation {
 
   /** Runs the request and replies with an empty cursor when the write concern is satisfied. */
   void run(Invocation invocation, AggregateRequest request) {
-    String stage = stage(invocation.command());
-    checkReadConcern(invocation.command().get("readConcern"), stage);
-    VirtualCollections.refuse(request.namespace(), stage);
-    checkPrimary(stage);
-    WriteConcern concern = services.acknowledgement().concern(invocation);
     DocWriter reply =
         new DocWriter()
             .open("cursor")
@@ -64,6 +59,19 @@ public final class WritingAggregation {
             .put("id", 0L)
             .put("ns", request.namespace().toString())
             .close();
+    run(invocation, request, stage(invocation.command()), reply);
+  }
+
+  /**
+   * The same with another reply.
+   *
+   * @param writer the stage or command, for messages
+   */
+  void run(Invocation invocation, AggregateRequest request, String writer, DocWriter reply) {
+    checkReadConcern(invocation.command().get("readConcern"), writer);
+    VirtualCollections.refuse(request.namespace(), writer);
+    checkPrimary(writer);
+    WriteConcern concern = services.acknowledgement().concern(invocation);
     services
         .data()
         .engine()

@@ -98,6 +98,7 @@ class AdmissionTest {
           "aggregate",
           "count",
           "distinct",
+          "mapReduce",
           "explain",
           "listCollections",
           "listIndexes",

@@ -96,10 +96,10 @@ class LanguageCornersTest {
 
   @Test
   void whatIsLeftOutSaysWhy() {
-    assertThat(node.fails(2, "{find: 'c', filter: {$where: 'true'}}")).contains("JavaScript");
-    assertThat(node.fails(168, "{find: 'c', filter: {$expr: {$function: {}}}}"))
-        .contains("JavaScript");
-    assertThat(node.fails(59, "{mapReduce: 'c'}")).contains("JavaScript");
+    assertThat(node.fails(40415, "{find: 'c', encryptionInformation: {type: 1, schema: {}}}"))
+        .contains("Queryable Encryption");
+    assertThat(node.fails(59, "{compactStructuredEncryptionData: 'c'}"))
+        .contains("Queryable Encryption");
     assertThat(node.fails(40324, pipeline("1", "{$shardedDataDistribution: {}}")))
         .contains("no sharding");
   }

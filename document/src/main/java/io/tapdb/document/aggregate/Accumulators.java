@@ -59,6 +59,8 @@ final class Accumulators {
     unary(parsers, "$stdDevSamp", () -> new DeviationFold(true));
     unary(parsers, "$mergeObjects", MergeFold::new);
     parsers.put("$count", Accumulators::count);
+    parsers.put(ScriptAccumulator.NAME, ScriptAccumulator::parse);
+    parsers.put(ReduceFold.NAME, ReduceFold::parse);
     PercentileAccumulator.register(parsers);
     for (FirstNLastN.Kind kind : FirstNLastN.Kind.values()) {
       parsers.put(

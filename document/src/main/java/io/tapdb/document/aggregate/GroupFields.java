@@ -2,7 +2,6 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.LeftOut;
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
@@ -141,8 +140,7 @@ final class GroupFields {
     Accumulators.Parser parser = Accumulators.BY_NAME.get(field.name());
     if (parser == null) {
       throw new TapdbException(
-          QueryErrorCode.UNKNOWN_ACCUMULATOR,
-          "unknown group operator '" + field.name() + "'" + LeftOut.because(field.name()));
+          QueryErrorCode.UNKNOWN_ACCUMULATOR, "unknown group operator '" + field.name() + "'");
     }
     names.add(name);
     accumulators.add(parser.parse(operand, context));

@@ -21,7 +21,7 @@ record WindowAccumulator(Accumulator accumulator, Ranking ranking, long removesU
   /** Parses an accumulator; returns null if there is none of that name. */
   static GroupFunction parse(String name, Value argument, ParseContext context) {
     Accumulators.Parser parser = Accumulators.BY_NAME.get(name);
-    if (parser == null) {
+    if (parser == null || name.equals(ScriptAccumulator.NAME) || name.equals(ReduceFold.NAME)) {
       return null;
     }
     Accumulator accumulator = parser.parse(argument, context);

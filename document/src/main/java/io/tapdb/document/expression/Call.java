@@ -27,7 +27,14 @@ final class Call implements Expression {
     return folded(new Call(function.with(context.collation()), operands, false), operands, context);
   }
 
-  /** The same, but the operands after the first that is null or missing are left out. */
+  /** A call that is made for each document, even if its operands are constant. */
+  static Expression unfolded(ValueFunction function, Expression... operands) {
+    return new Call(function, operands, false);
+  }
+
+  /**
+   * The same as {@link #of}, but the operands after the first that is null or missing are left out.
+   */
   static Expression untilNull(ValueFunction function, Expression[] operands, ParseContext context) {
     return folded(new Call(function.with(context.collation()), operands, true), operands, context);
   }

@@ -9,11 +9,23 @@ import java.util.Set;
 public final class ExpressionText {
   private static final Set<String> VARYING =
       Set.of("$rand", "$createUUID", "$createObjectId", "$currentDate");
+  private static final Set<String> SCRIPTS =
+      Set.of("$function", "$accumulator", "$_internalJsEmit", "$_internalJsReduce");
 
   private ExpressionText() {}
 
-  /** Whether two evaluations for the same row may differ, by chance or by the clock. */
+  /** Whether two evaluations for the same row may differ. */
   public static boolean varies(Value expression) {
+    return drawsValues(expression) || hasScript(expression);
+  }
+
+  /** Whether an operator calls JavaScript. */
+  public static boolean hasScript(Value expression) {
+    return operatorAmong(expression, SCRIPTS) != null;
+  }
+
+  /** Whether an operator draws a value by chance or from the clock. */
+  public static boolean drawsValues(Value expression) {
     return operatorAmong(expression, VARYING) != null;
   }
 

@@ -52,6 +52,7 @@ final class Operators {
     Statistics.register(registry);
     Percentiles.register(registry);
     MetaExpression.register(registry);
+    ScriptOperators.register(registry);
     return registry.operators();
   }
 }

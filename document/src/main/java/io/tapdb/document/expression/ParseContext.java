@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.document.script.ScriptUse;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ import java.util.random.RandomGenerator;
  * @param cost the memory of what has been parsed
  * @param ofIndex whether it is the filter of a partial index. That must choose the same documents
  *     in every release, so corrections of its operators do not apply.
+ * @param scripts what becomes of JavaScript
  * @param searchMeta the variable {@code $$SEARCH_META}; null unless a {@code $search} comes before
  */
 public record ParseContext(
@@ -39,6 +41,7 @@ public record ParseContext(
     Collation collation,
     ParseCost cost,
     boolean ofIndex,
+    ScriptUse scripts,
     SearchMeta searchMeta) {
 
   private static final int WORK_PER_VARIABLE = 16;
@@ -59,13 +62,29 @@ public record ParseContext(
         Collation.SIMPLE,
         new ParseCost(operation),
         false,
+        ScriptUse.RUN,
         null);
   }
 
   /** The same context for the filter of a partial index. */
   public ParseContext forIndex() {
     return new ParseContext(
-        operation, nowMillis, clock, random, variables, collation, cost, true, searchMeta);
+        operation,
+        nowMillis,
+        clock,
+        random,
+        variables,
+        collation,
+        cost,
+        true,
+        ScriptUse.STORED,
+        searchMeta);
+  }
+
+  /** The same context for a text that is stored. */
+  public ParseContext withScripts(ScriptUse use) {
+    return new ParseContext(
+        operation, nowMillis, clock, random, variables, collation, cost, ofIndex, use, searchMeta);
   }
 
   /** The same context with another collation. */
@@ -81,6 +100,7 @@ public record ParseContext(
             other.metered(operation.meter()),
             cost,
             ofIndex,
+            scripts,
             searchMeta);
   }
 
@@ -95,13 +115,23 @@ public record ParseContext(
         collation,
         new ParseCost(operation),
         ofIndex,
+        scripts,
         searchMeta);
   }
 
   /** The same context with a new {@code $$SEARCH_META}. */
   public ParseContext withSearchMeta() {
     return new ParseContext(
-        operation, nowMillis, clock, random, variables, collation, cost, ofIndex, new SearchMeta());
+        operation,
+        nowMillis,
+        clock,
+        random,
+        variables,
+        collation,
+        cost,
+        ofIndex,
+        scripts,
+        new SearchMeta());
   }
 
   /** The same context with more variables. */
@@ -110,7 +140,7 @@ public record ParseContext(
     Map<String, Value> more = new LinkedHashMap<>(variables);
     more.putAll(added);
     return new ParseContext(
-        operation, nowMillis, clock, random, more, collation, cost, ofIndex, searchMeta);
+        operation, nowMillis, clock, random, more, collation, cost, ofIndex, scripts, searchMeta);
   }
 
   /**

@@ -22,6 +22,8 @@ public final class TimeSteps {
           "$createUUID",
           "$createObjectId",
           "$currentDate",
+          "$function",
+          "$_internalJsEmit",
           "$getField",
           "$$ROOT",
           "$$CURRENT");

@@ -32,7 +32,7 @@ final class ExpressionFilter implements Filter {
   ExpressionFilter(Value text, ParseContext context, Function<Doc, RandomGenerator> randomness) {
     this.text = text;
     this.expression = ExpressionParser.parse(text, context);
-    this.random = ExpressionText.varies(text);
+    this.random = ExpressionText.drawsValues(text);
     this.readsMetadata = ExpressionText.mentions(text, "$meta") && readsMetadata(expression);
     this.operation = context.operation();
     this.context = context;

@@ -208,7 +208,7 @@ final class ExpressionParts {
       return null;
     }
     context.cost().addBounds(wanted);
-    Equality equality = new Equality(wanted, new FilterParser(context, false));
+    Equality equality = new Equality(wanted, new FilterParser(context));
     Filter implied = new PathFilter(field.path(), equality, false, meter);
     return LogicalFilter.and(List.of(whole.apply(expression), implied), meter);
   }

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ExpressionText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,7 +57,14 @@ public final class FilterExample {
           return leaf.operator().equals("$in") && writeBeginning(leaf);
         }
       }
+      // no index serves a script, and whoever plans the example must not run it
+      case WhereFilter where -> {
+        return true;
+      }
       case ExpressionFilter expression -> {
+        if (ExpressionText.hasScript(expression.text())) {
+          return true;
+        }
         if (expression.text().length() > MAX_BYTES) {
           return false;
         }

@@ -27,22 +27,27 @@ final class FilterParser {
   private static final int MAX_PATH_PARTS = 200;
 
   private final ParseContext context;
-  private final boolean stored;
+  private final String database;
   private final int depth;
   private final boolean inElement;
 
-  /** A parser of filters for any rows, or only for stored documents. */
-  FilterParser(ParseContext context, boolean stored) {
-    this(context, stored, 0, false);
+  /** A parser of filters for any rows. */
+  FilterParser(ParseContext context) {
+    this(context, null);
   }
 
-  private FilterParser(ParseContext context, boolean stored, int depth, boolean inElement) {
+  /** A parser of filters only for the documents that are stored in this database. */
+  FilterParser(ParseContext context, String database) {
+    this(context, database, 0, false);
+  }
+
+  private FilterParser(ParseContext context, String database, int depth, boolean inElement) {
     if (depth > MAX_DEPTH) {
       throw new TapdbException(
           ErrorCode.BAD_VALUE, "exceeded maximum query tree depth of " + MAX_DEPTH);
     }
     this.context = context;
-    this.stored = stored;
+    this.database = database;
     this.depth = depth;
     this.inElement = inElement;
   }
@@ -70,7 +75,7 @@ final class FilterParser {
 
   /** The random numbers of one operator for each document; see {@link Filters#parseForStored}. */
   Function<Doc, RandomGenerator> randomness() {
-    if (!stored) {
+    if (!isForStored()) {
       return row -> context.random();
     }
     long seed = context.random().nextLong();
@@ -79,7 +84,12 @@ final class FilterParser {
 
   /** Whether the filter tests documents as they are stored, without metadata. */
   boolean isForStored() {
-    return stored;
+    return database != null;
+  }
+
+  /** The database of those documents; null for other rows. */
+  String database() {
+    return database;
   }
 
   /** Whether this is inside {@code $elemMatch}. */
@@ -88,11 +98,11 @@ final class FilterParser {
   }
 
   FilterParser deeper() {
-    return new FilterParser(context, stored, depth + 1, inElement);
+    return new FilterParser(context, database, depth + 1, inElement);
   }
 
   FilterParser forElements() {
-    return new FilterParser(context, stored, depth + 1, true);
+    return new FilterParser(context, database, depth + 1, true);
   }
 
   /** Parses a filter document. */

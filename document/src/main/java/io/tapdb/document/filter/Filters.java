@@ -19,7 +19,7 @@ public final class Filters {
 
   /** Parses a filter that can test any document by itself; an empty one matches everything. */
   public static Filter parse(Doc filter, ParseContext context) {
-    Filter parsed = new FilterParser(context, false).document(filter);
+    Filter parsed = new FilterParser(context).document(filter);
     if (withoutNear(parsed).text() != null) {
       throw LeafOperators.bad("$text is not allowed in this context");
     }
@@ -28,7 +28,7 @@ public final class Filters {
 
   /** Parses the filter of a {@code $match}, which may search a text index. */
   public static Filter parseForMatch(Doc filter, ParseContext context) {
-    Filter parsed = new FilterParser(context, false).document(filter);
+    Filter parsed = new FilterParser(context).document(filter);
     withoutNear(parsed);
     return parsed;
   }
@@ -46,8 +46,8 @@ public final class Filters {
    * document again after it was found, so {@code $sampleRate} and {@code $rand} draw the same
    * numbers whenever this filter meets the same {@code _id}.
    */
-  public static Filter parseForStored(Doc filter, ParseContext context) {
-    return new FilterParser(context, true).document(filter);
+  public static Filter parseForStored(String database, Doc filter, ParseContext context) {
+    return new FilterParser(context, database).document(filter);
   }
 
   /** The conjunction of the filters. */

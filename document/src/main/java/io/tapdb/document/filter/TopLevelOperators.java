@@ -2,7 +2,6 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.ErrorCode;
-import io.tapdb.document.LeftOut;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.FieldCursor;
@@ -20,8 +19,6 @@ final class TopLevelOperators {
   interface Parser {
     Filter parse(Value argument, FilterParser parser);
   }
-
-  private static final String[] ABSENT = {"$where"};
 
   static final Map<String, Parser> BY_NAME = all();
 
@@ -42,18 +39,11 @@ final class TopLevelOperators {
     operators.put("$comment", (argument, parser) -> null);
     operators.put("$alwaysTrue", (argument, parser) -> always("$alwaysTrue", argument));
     operators.put("$alwaysFalse", (argument, parser) -> always("$alwaysFalse", argument));
-    for (String name : ABSENT) {
-      operators.put(name, (argument, parser) -> refuse(name));
-    }
+    operators.put("$where", WhereFilter::parse);
     for (String name : new String[] {"$ref", "$id", "$db"}) {
       operators.put(name, (argument, parser) -> reference(name, argument, parser));
     }
     return Map.copyOf(operators);
-  }
-
-  private static Filter refuse(String name) {
-    throw new TapdbException(
-        ErrorCode.BAD_VALUE, name + " is not supported" + LeftOut.because(name));
   }
 
   private static Filter or(Value argument, FilterParser parser) {

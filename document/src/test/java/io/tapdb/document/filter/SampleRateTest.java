@@ -35,10 +35,10 @@ class SampleRateTest {
           String key = random.nextBoolean() ? "_id" : "other";
           List<Doc> all =
               IntStream.range(0, 4000).mapToObj(i -> new DocWriter().put(key, i).build()).toList();
-          Filter filter = Filters.parseForStored(text, context);
+          Filter filter = Filters.parseForStored("test", text, context);
           List<Doc> drawn = all.stream().filter(filter::matches).toList();
           assertThat(drawn).hasSizeBetween(800, 1200).allMatch(filter::matches);
-          Filter next = Filters.parseForStored(text, context);
+          Filter next = Filters.parseForStored("test", text, context);
           assertThat(drawn.stream().filter(next::matches).count()).isBetween(140L, 360L);
         });
   }

@@ -83,8 +83,9 @@ final class MergeChunk implements WriteTask<OutputRun.Written> {
         } catch (TapdbException refused) {
           // unless the request has been stopped
           context.operation().checkForInterrupt();
-          if (refused.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT) {
-            // each further row would take all that is free again
+          if (refused.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT
+              || refused.code() == ErrorCode.INTERRUPTED) {
+            // each further row would take all that is free again, or all the time of a script
             throw refused;
           }
           failure = failure == null ? refused : failure;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.query;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.CostlySearch;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Reservation;
+import io.tapdb.document.Scripts;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 
@@ -64,6 +66,16 @@ public final class CurrentOperation implements Operation {
   @Override
   public boolean bypassesWriteBlock() {
     return current.bypassesWriteBlock();
+  }
+
+  @Override
+  public void checkJavaScript(AnyErrorCode code) {
+    current.checkJavaScript(code);
+  }
+
+  @Override
+  public Scripts scripts() {
+    return current.scripts();
   }
 
   @Override

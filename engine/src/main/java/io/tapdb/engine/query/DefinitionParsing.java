@@ -10,6 +10,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.script.ScriptUse;
 import io.tapdb.document.validation.Validator;
 import io.tapdb.engine.catalog.ViewEntry;
 import io.tapdb.engine.define.DefinitionParser;
@@ -26,7 +27,10 @@ public record DefinitionParsing(Queries queries, Operation operation) implements
     var unused =
         ResolvedView.parse(
             options.get(ViewEntry.PIPELINE),
-            queries.parsing(operation).withCollation(Collation.in(options)));
+            queries
+                .parsing(operation)
+                .withCollation(Collation.in(options))
+                .withScripts(ScriptUse.STORED));
   }
 
   @Override
@@ -44,6 +48,7 @@ public record DefinitionParsing(Queries queries, Operation operation) implements
 
   /** The validator in the options of a collection. */
   public static Validator validator(Doc options, ParseContext parsing) {
-    return new Validator(options, parsing.withCollation(Collation.in(options)));
+    return new Validator(
+        options, parsing.withCollation(Collation.in(options)).withScripts(ScriptUse.REFUSED));
   }
 }

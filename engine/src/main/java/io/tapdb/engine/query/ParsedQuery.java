@@ -54,7 +54,8 @@ public final class ParsedQuery {
     context.cost().addText(request.filter());
     context.cost().addText(request.projection());
     context.cost().addText(request.sort());
-    Filter filter = Filters.parseForStored(request.filter(), context);
+    Filter filter =
+        Filters.parseForStored(request.namespace().database(), request.filter(), context);
     Value hint = request.hint();
     SortPattern sort = null;
     if (!request.sort().isEmpty()) {

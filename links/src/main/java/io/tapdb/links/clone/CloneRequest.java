@@ -12,6 +12,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.script.ScriptUse;
 import io.tapdb.engine.link.OriginName;
 import io.tapdb.links.feed.OriginAddress;
 import io.tapdb.replica.identity.Author;
@@ -193,7 +194,8 @@ public record CloneRequest(
   /** Refuses a malformed query. Parsing computes its constants, which can take any time. */
   public CloneRequest checkQuery(Operation operation) {
     // only parsed, so the date does not matter
-    ParseContext parsing = new ParseContext(operation, 0, new Random(0));
+    ParseContext parsing =
+        new ParseContext(operation, 0, new Random(0)).withScripts(ScriptUse.REFUSED);
     parsing.cost().addText(query);
     var unused = Filters.parse(new RunTimes(0, ZoneOffset.UTC).resolve(query), parsing);
     return this;

@@ -24,6 +24,7 @@ final class Group {
   private final int members;
   private final Settings settings;
   private final List<Row> rows = new ArrayList<>();
+  private boolean runsJavaScript;
   private OptionalInt memory = OptionalInt.empty();
   private OptionalDouble meanP99Goal = OptionalDouble.empty();
 
@@ -49,6 +50,16 @@ final class Group {
   Group withMemory(int megabytes) {
     memory = OptionalInt.of(megabytes);
     return this;
+  }
+
+  /** Starts TapDB with JavaScript, which MongoDB has by default. */
+  Group withJavaScript() {
+    runsJavaScript = true;
+    return this;
+  }
+
+  boolean runsJavaScript() {
+    return runsJavaScript;
   }
 
   OptionalInt memory() {

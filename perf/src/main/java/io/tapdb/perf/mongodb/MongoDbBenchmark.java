@@ -62,6 +62,7 @@ public final class MongoDbBenchmark implements Callable<Integer> {
         SharedRows.group(settings),
         PriceRows.growing(settings),
         ScanRows.group(settings),
+        ScriptRows.group(settings),
         SetRows.group(settings),
         FailureRows.group(settings),
         LifeRows.group(settings),
@@ -112,7 +113,13 @@ public final class MongoDbBenchmark implements Callable<Integer> {
   private Side side(Choice choice, Group group) {
     int megabytes = group.memory().orElse(memory);
     return switch (choice) {
-      case TAPDB -> new Side(Side.OURS, Product.TAPDB, group.members(), megabytes);
+      case TAPDB ->
+          new Side(
+              Side.OURS,
+              Product.TAPDB,
+              group.members(),
+              megabytes,
+              group.runsJavaScript() ? new String[] {"--javascript"} : new String[0]);
       case MONGODB ->
           new Side(Side.THEIRS, MongoDb.installed().orElseThrow(), group.members(), megabytes);
     };

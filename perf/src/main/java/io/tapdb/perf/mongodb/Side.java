@@ -26,12 +26,14 @@ final class Side implements Closeable {
   private final Product product;
   private final int members;
   private final int memoryMegabytes;
+  private final String[] options;
   private final Set<Data> present = new HashSet<>();
   private TemporaryDirectory directory;
   private ServerSet servers;
   private Neighbour neighbour;
 
-  Side(String name, Product product, int members, int memoryMegabytes) {
+  Side(String name, Product product, int members, int memoryMegabytes, String... options) {
+    this.options = options.clone();
     this.name = name;
     this.product = product;
     this.members = members;
@@ -46,7 +48,9 @@ final class Side implements Closeable {
   void start() throws IOException {
     if (servers == null) {
       directory = TemporaryDirectory.of("mongodb");
-      servers = ServerSet.start(product, directory.path().resolve(name), members, memoryMegabytes);
+      servers =
+          ServerSet.start(
+              product, directory.path().resolve(name), members, memoryMegabytes, options);
       servers.awaitHealthy();
     }
   }

@@ -3,6 +3,7 @@ package io.tapdb.replica.identity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -136,6 +137,15 @@ public final class Identity {
   /** Its roles and all that they inherit. */
   public List<QualifiedName> roles() {
     return roles;
+  }
+
+  /** The roles as {@code $$USER_ROLES} has them. */
+  public Value describeRoles() {
+    DocWriter described = DocWriter.array();
+    for (QualifiedName role : roles()) {
+      role.write(described.addOpen().put("_id", role.id()), "role").close();
+    }
+    return described.buildArray();
   }
 
   public boolean hasRole(QualifiedName role) {

@@ -6,10 +6,12 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeMemory;
 import io.tapdb.replica.port.RunningOperation;
+import io.tapdb.replica.port.Scripting;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The requests in progress, by id. Thread-safe. */
 public final class OperationRegistry {
@@ -17,9 +19,11 @@ public final class OperationRegistry {
   private final AtomicLong ids = new AtomicLong();
   private final NodeClock clock;
   private final NodeMemory memory;
+  private final @Nullable Scripting scripting;
   private volatile boolean refusing;
 
-  public OperationRegistry(NodeClock clock, NodeMemory memory) {
+  public OperationRegistry(NodeClock clock, NodeMemory memory, @Nullable Scripting scripting) {
+    this.scripting = scripting;
     this.memory = memory;
     this.clock = clock;
   }
@@ -33,7 +37,8 @@ public final class OperationRegistry {
   public RunningOperation begin(Connection connection, int bytes) {
     RunningOperation operation =
         new RunningOperation(ids.incrementAndGet(), connection, bytes, clock)
-            .charging(memory.operations().open());
+            .charging(memory.operations().open())
+            .scripting(scripting);
     running.put(operation.id(), operation);
     return operation;
   }

@@ -48,6 +48,25 @@ public final class Parameters {
       add(
           Parameter.number(
               "internalQueryMaxBlockingSortMemoryUsageBytes", 100L << 20, 0, Long.MAX_VALUE));
+
+  /** Whether requests may run JavaScript. */
+  public final Parameter<Boolean> javascriptEnabled =
+      add(Parameter.flag("javascriptEnabled", false, false));
+
+  /**
+   * The most memory of one request's scripts; with 0 or less, only the node's account limits it.
+   */
+  public final Parameter<Long> jsHeapLimitMegabytes =
+      add(Parameter.number("jsHeapLimitMB", 256, Integer.MIN_VALUE, Integer.MAX_VALUE));
+
+  /** How long one call of a script may take; 0 for no limit. */
+  public final Parameter<Long> scriptTimeoutMillis =
+      add(Parameter.number("internalQueryJavaScriptFnTimeoutMillis", 60_000, 0, Integer.MAX_VALUE));
+
+  /** The name of the storage engine in {@code serverStatus} is MongoDB's. */
+  public final Parameter<Boolean> reportWiredTiger =
+      add(Parameter.flag("reportWiredTiger", false, true));
+
   public final Parameter<Long> syncDelaySecs = add(Parameter.number("syncdelay", 60, 1, 9000));
 
   /** From the beginning of one search for damage to that of the next; 0 for none. */

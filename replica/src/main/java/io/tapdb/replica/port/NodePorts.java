@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
+import io.tapdb.document.script.ScriptEngine;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.LogDisk;
@@ -19,6 +20,7 @@ import java.util.random.RandomGenerator;
  * @param oplogDisk where the oplog is stored
  * @param stores opens the stores
  * @param spills temporary files for large sorts
+ * @param scripts runs server-side JavaScript
  * @param clock wall clock and monotonic clock
  * @param random source of randomness; thread-safe
  * @param workers threads for requests, and a timer
@@ -33,6 +35,7 @@ public record NodePorts(
     LogDisk oplogDisk,
     StoreFiles stores,
     Supplier<Spill> spills,
+    ScriptEngine scripts,
     NodeClock clock,
     RandomGenerator random,
     Workers workers,
@@ -46,29 +49,29 @@ public record NodePorts(
   /** A copy with another clock. */
   public NodePorts withClock(NodeClock other) {
     return new NodePorts(
-        oplogDisk, stores, spills, other, random, workers, threads, peers, otherSets, log, process,
-        onFault);
+        oplogDisk, stores, spills, scripts, other, random, workers, threads, peers, otherSets, log,
+        process, onFault);
   }
 
   /** A copy with another disk for the oplog. */
   public NodePorts withOplogDisk(LogDisk other) {
     return new NodePorts(
-        other, stores, spills, clock, random, workers, threads, peers, otherSets, log, process,
-        onFault);
+        other, stores, spills, scripts, clock, random, workers, threads, peers, otherSets, log,
+        process, onFault);
   }
 
   /** A copy with other peers. */
   public NodePorts withPeers(Peers other) {
     return new NodePorts(
-        oplogDisk, stores, spills, clock, random, workers, threads, other, otherSets, log, process,
-        onFault);
+        oplogDisk, stores, spills, scripts, clock, random, workers, threads, other, otherSets, log,
+        process, onFault);
   }
 
   /** A copy with another log. */
   public NodePorts withLog(NodeLog other) {
     return new NodePorts(
-        oplogDisk, stores, spills, clock, random, workers, threads, peers, otherSets, other,
-        process, onFault);
+        oplogDisk, stores, spills, scripts, clock, random, workers, threads, peers, otherSets,
+        other, process, onFault);
   }
 
   /** The background work of a node, on its own threads or controlled by a simulator. */

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.port;
 
+import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.CostlySearch;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Reservation;
+import io.tapdb.document.Scripts;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.Wait;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
-import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.identity.Identity;
-import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.Resource;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -63,6 +63,7 @@ public final class RunningOperation implements Operation {
   private volatile Identity identity;
   private volatile SessionId session;
   private volatile LongSupplier allocations;
+  private RequestScripts scripts = RequestScripts.REFUSED;
 
   public RunningOperation(
       long id, Connection connection, String database, Doc command, NodeClock clock) {
@@ -121,13 +122,25 @@ public final class RunningOperation implements Operation {
     return identity.allows(Action.BYPASS_WRITE_BLOCKING_MODE, Resource.CLUSTER);
   }
 
+  /** Lets it run JavaScript; must be called before it runs. */
+  public RunningOperation scripting(Scripting ofNode) {
+    scripts = new RequestScripts(ofNode, this);
+    return this;
+  }
+
+  @Override
+  public void checkJavaScript(AnyErrorCode code) {
+    scripts.checkEnabled(code);
+  }
+
+  @Override
+  public Scripts scripts() {
+    return scripts.sandbox();
+  }
+
   @Override
   public Value userRoles() {
-    DocWriter roles = DocWriter.array();
-    for (QualifiedName role : identity.roles()) {
-      role.write(roles.addOpen().put("_id", role.id()), "role").close();
-    }
-    return roles.buildArray();
+    return identity.describeRoles();
   }
 
   @Override
@@ -253,6 +266,7 @@ public final class RunningOperation implements Operation {
 
   public void ended() {
     ended = true;
+    scripts.close();
   }
 
   /** Whether the reply has been sent. */

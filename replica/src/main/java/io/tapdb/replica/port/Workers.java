@@ -57,6 +57,11 @@ public interface Workers extends Executor {
     return false;
   }
 
+  /** The most threads that requests which may be long can hold together. */
+  default int maxLongRequests() {
+    return 2;
+  }
+
   /** How many tasks of {@link #execute} can compute at once. */
   default int processors() {
     return 1;

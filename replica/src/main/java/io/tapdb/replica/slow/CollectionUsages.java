@@ -28,6 +28,7 @@ public final class CollectionUsages {
           "aggregate",
           "count",
           "distinct",
+          "mapReduce",
           "insert",
           "update",
           "delete",

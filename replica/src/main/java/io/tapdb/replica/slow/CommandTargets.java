@@ -15,7 +15,7 @@ final class CommandTargets {
           compact convertToCapped count countExpired create createIndexes createReader
           createSearchIndexes delete deleteIndexes distinct drop dropIndexes dropReader
           dropSearchIndex find findAndModify findandmodify getMore insert killCursors listIndexes
-          listSearchIndexes planCacheClear
+          listSearchIndexes mapReduce mapreduce planCacheClear
           planCacheClearFilters planCacheListFilters planCacheSetFilter reIndex replicationReport
           setIndexCommitQuorum skipReplicationTask startReplication stopReplication update
           updateSearchIndex validate

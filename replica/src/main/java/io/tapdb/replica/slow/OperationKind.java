@@ -16,7 +16,7 @@ enum OperationKind {
   static OperationKind of(String command, boolean writing) {
     return switch (command) {
       case null -> COMMAND;
-      case "find", "getMore", "aggregate", "count", "distinct" -> READ;
+      case "find", "getMore", "aggregate", "count", "distinct", "mapReduce", "mapreduce" -> READ;
       case "insert", "update", "delete", "findAndModify", "findandmodify", "bulkWrite" -> WRITE;
       default -> writing ? WRITE : COMMAND;
     };

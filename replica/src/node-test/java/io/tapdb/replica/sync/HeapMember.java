@@ -11,6 +11,7 @@ import io.tapdb.commands.dispatch.CommandDispatcher;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.script.ScriptEngine;
 import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.core.Event;
@@ -175,7 +176,7 @@ final class HeapMember implements DirectPeers.Party {
             new ShutdownState(),
             Limits.ofHeap(256L << 20),
             parameters,
-            new OperationRegistry(clock, NodeMemory.of(MemoryShares.ofHeap(256L << 20))),
+            new OperationRegistry(clock, NodeMemory.of(MemoryShares.ofHeap(256L << 20)), null),
             cursors,
             watching,
             new Sessions(clock, 1000),
@@ -240,6 +241,7 @@ final class HeapMember implements DirectPeers.Party {
         disk,
         new HeapStores(base, localBase, rollbackFiles),
         HeapSpill::new,
+        ScriptEngine.NONE,
         clock,
         new Random(7),
         threads,

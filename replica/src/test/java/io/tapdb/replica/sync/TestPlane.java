@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.script.ScriptEngine;
 import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.core.Event;
@@ -83,6 +84,7 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
             disk,
             new HeapStores(base, localBase, new HeapRollbackFiles()),
             HeapSpill::new,
+            ScriptEngine.NONE,
             scene.clock,
             new Random(id),
             threads,

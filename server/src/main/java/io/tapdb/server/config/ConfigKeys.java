@@ -17,6 +17,7 @@ final class ConfigKeys {
   private static final String PROFILE_FILTER = "operationProfiling.filter";
   private static final String PROFILING_MODE = "operationProfiling.mode";
   private static final String MAX_CONNECTIONS = "net.maxIncomingConnections";
+  private static final String JAVASCRIPT = "security.javascriptEnabled";
   static final String LOG_ROTATE = "systemLog.logRotate";
   static final String MEMBERS = "replication.members";
   static final String BIND_IP = "net.bindIp";
@@ -53,6 +54,7 @@ final class ConfigKeys {
           Map.entry("auditLog.format", "auditFormat"),
           Map.entry(AUDIT_FILTER, "auditFilter"),
           Map.entry("security.redactClientLogData", PARAMETER + "redactClientLogData"),
+          Map.entry(JAVASCRIPT, PARAMETER + "javascriptEnabled"),
           Map.entry("http.port", "httpPort"),
           Map.entry("metrics.port", "metricsPort"));
 
@@ -68,6 +70,7 @@ final class ConfigKeys {
       Set.of(
           ALL_ADDRESSES,
           "replication.enableMajorityReadConcern",
+          JAVASCRIPT,
           "security.redactClientLogData",
           "storage.journal.enabled");
 

@@ -34,7 +34,7 @@ final class IgnoredKeys {
   private static final Map<String, ValueKind> KEYS = new HashMap<>();
 
   static {
-    add("", FLAG, "net.ipv6", "net.wireObjectCheck", "security.javascriptEnabled");
+    add("", FLAG, "net.ipv6", "net.wireObjectCheck");
     add("", FLAG, "storage.directoryPerDB", "storage.indexBuildRetry");
     add("", FLAG, "systemLog.quiet", "systemLog.traceAllExceptions");
     add("", NUMBER, "storage.journal.commitIntervalMs");
@@ -98,7 +98,6 @@ final class IgnoredKeys {
   static boolean isMet(String key, String value) {
     return switch (key) {
       case "systemLog.logAppend" -> value.equals("true");
-      case "security.javascriptEnabled" -> value.equals("false");
       // the oplog is synced as soon as it has new entries
       case "storage.journal.commitIntervalMs", ConfigKeys.PARAMETER + "journalCommitInterval" ->
           true;

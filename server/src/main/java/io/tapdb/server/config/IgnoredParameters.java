@@ -25,7 +25,7 @@ final class IgnoredParameters {
       disableNonSSLConnectionLogging disableNonTLSConnectionLogging
 
       tcmallocAggressiveMemoryDecommit tcmallocEnableBackgroundThread tcmallocMaxPerCPUCacheSize
-      tcmallocMaxTotalThreadCacheBytes tcmallocReleaseRate jsHeapLimitMB disableJavaScriptJIT
+      tcmallocMaxTotalThreadCacheBytes tcmallocReleaseRate disableJavaScriptJIT
 
       storageEngineConcurrencyAdjustmentAlgorithm storageEngineConcurrencyAdjustmentIntervalMillis
       storageEngineConcurrentReadTransactions storageEngineConcurrentWriteTransactions

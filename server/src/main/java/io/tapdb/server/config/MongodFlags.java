@@ -16,6 +16,9 @@ public final class MongodFlags {
   /** Those that the help shows, each with the name of its value and its description. */
   private static final Map<String, List<String>> SHOWN =
       Map.of(
+          "javascript",
+          List.of(
+              "BOOL", "lets requests run JavaScript, as in $$where and mapReduce (default: off)"),
           "profile",
           List.of("LEVEL", "profiles slow (1) or all (2) operations on users' databases"),
           "slowms",

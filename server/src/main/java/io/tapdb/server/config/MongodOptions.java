@@ -29,6 +29,7 @@ final class MongodOptions {
       fork                                processManagement.fork
       inMemorySizeGB                      storage.inMemory.engineConfig.inMemorySizeGB
       ipv6                                net.ipv6
+      javascript                          security.javascriptEnabled
       journal                             storage.journal.enabled
       journalCommitInterval               storage.journal.commitIntervalMs
       listenBacklog                       net.listenBacklog

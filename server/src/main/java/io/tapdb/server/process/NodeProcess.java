@@ -13,6 +13,7 @@ import io.tapdb.replica.port.Limits;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.NodeSettings;
+import io.tapdb.script.QuickJs;
 import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.grpc.GrpcFrontEnd;
@@ -317,6 +318,7 @@ public final class NodeProcess implements AutoCloseable {
         new FileDisk(directory.part("oplog"), hosting.isGuest(), !hosting.isTemporary()),
         stores,
         () -> new FileSpill(scratch),
+        host -> new QuickJs().open(host),
         new SystemClock(),
         new SharedRandom(),
         workers,

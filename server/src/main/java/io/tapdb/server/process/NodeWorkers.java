@@ -29,6 +29,7 @@ final class NodeWorkers implements Workers {
   private static final int CLIENT_THREADS_PER_RESERVED = 4;
 
   private final int processors;
+  private final int maxLongRequests;
   private final WorkerPool requests;
   private final WorkerPool brief;
   private final WorkerPool packers;
@@ -54,6 +55,7 @@ final class NodeWorkers implements Workers {
     // only short requests begin with more threads than processors: they come to read the disk
     int few = Math.min(threads, Runtime.getRuntime().availableProcessors());
     this.processors = few;
+    this.maxLongRequests = maxThreads;
     AdmissionState state = new AdmissionState(System.nanoTime());
     Sharing ofRequests = reserve == null ? Sharing.NONE : Sharing.TAKES_TURNS;
     Sharing ofBrief = reserve == null ? Sharing.NONE : Sharing.YIELDS;
@@ -155,6 +157,11 @@ final class NodeWorkers implements Workers {
   @Override
   public boolean areExhausted() {
     return requests.areExhausted();
+  }
+
+  @Override
+  public int maxLongRequests() {
+    return maxLongRequests;
   }
 
   @Override

@@ -49,6 +49,7 @@ final class MongodOptionsTest {
           --journal | storage.journal.enabled: true | 0
           --journalCommitInterval 5 | storage.journal.commitIntervalMs: 5 | 0
           --noscripting | security.javascriptEnabled: false | 0
+          --javascript | security.javascriptEnabled: true | 0
           --sslMode disabled | net.ssl.mode: disabled | 0
           --profile 1 --slowms 20 | operationProfiling: {mode: slowOp, slowOpThresholdMs: 20} | 0
           --profile=2 --slowOpSampleRate=0.5 | operationProfiling: {mode: all, slowOpSampleRate: 0.5} | 0

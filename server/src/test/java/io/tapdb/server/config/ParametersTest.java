@@ -110,6 +110,10 @@ class ParametersTest {
       flowControlWarnThresholdSeconds | ALWAYS | 10 | 0 | -1
       initialSyncTransientErrorRetryPeriodSeconds | ALWAYS | 86400 | 60 | -1
       internalQueryMaxBlockingSortMemoryUsageBytes | ALWAYS | 104857600 | 1000000 | -1
+      internalQueryJavaScriptFnTimeoutMillis | ALWAYS | 60000 | 0 | -1
+      javascriptEnabled | START | false | true | 'maybe'
+      jsHeapLimitMB | ALWAYS | 256 | 1100 | 'much'
+      reportWiredTiger | ALWAYS | false | true | 'maybe'
       localLogicalSessionTimeoutMinutes | START | 30 | 5 | 0
       logComponentVerbosity | ALWAYS | {verbosity: 0} \
       | {replication: {verbosity: 1, heartbeats: {verbosity: 2}}} | {foo: 1}

@@ -89,6 +89,10 @@
     distinct(field, filter = {}, options = {}) {
       return this._host('distinct', field, filter, options);
     }
+    mapReduce(map, reduce, options = {}) {
+      const fields = typeof options === 'string' ? { out: options } : tap.given(options);
+      return this[fields.out?.inline ? '_run' : '_change']('mapReduce', { map, reduce }, fields);
+    }
 
     insertOne(document, options = {}) {
       return this._writeOne('insertOne', document, options);

@@ -64,6 +64,9 @@
     distinct(key, query = {}, options = {}) {
       return this._explain('distinct', { key, query }, options);
     }
+    mapReduce(map, reduce, options = {}) {
+      return this._explain('mapReduce', { map, reduce }, typeof options === 'string' ? { out: options } : options);
+    }
     update(filter, update, options = {}) {
       const { multi = false, upsert = false, ...others } = options;
       return this._explain('update', { updates: [{ q: filter, u: update, multi, upsert, ...others }] });
@@ -102,5 +105,4 @@
   tap.verbosity = (verbosity) =>
     verbosity === true ? 'allPlansExecution' : verbosity === false || verbosity === undefined ? 'queryPlanner' : verbosity;
   tap.Explainable = Explainable;
-  tap.refusing(Explainable.prototype, 'explain()', 'mapReduce', 'there is no map-reduce; use aggregate');
 })

@@ -10,7 +10,6 @@
     'there is no sharding': [
       'printShardingStatus', 'getShardDistribution', 'getShardVersion', 'getShardLocation', 'analyzeShardKey',
       'configureQueryAnalyzer', 'checkMetadataConsistency', 'convertShardKeyToHashed'],
-    'there is no map-reduce; use aggregate': ['mapReduce'],
     'a collection has it': ['bulkWrite'],
     'MongoDB has removed it too': [
       'cloneDatabase', 'cloneCollection', 'copyDatabase', 'getLastError', 'getLastErrorObj', 'maxScan', 'setSlaveOk',

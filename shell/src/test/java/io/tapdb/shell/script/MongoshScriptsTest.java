@@ -66,8 +66,6 @@ class MongoshScriptsTest {
             + " getCollectionNames?",
         "db.startSession()           | db.startSession is not a function: a session has it:"
             + " db.getMongo().startSession()",
-        "db.stock.mapReduce()        | db.stock.mapReduce is not a function: there is no"
-            + " map-reduce; use aggregate",
         "db.stock.find().sortt({})   | cursor.sortt is not a function: did you mean sort?",
         "rs.stat()                   | rs.stat is not a function: did you mean status?",
         "rs.xyz()                    | rs.xyz is not a function",

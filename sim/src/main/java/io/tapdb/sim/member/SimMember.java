@@ -3,6 +3,7 @@ package io.tapdb.sim.member;
 
 import io.tapdb.commands.ReplicaNode;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.script.ScriptEngine;
 import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.invariant.InvariantViolation;
@@ -195,6 +196,7 @@ public final class SimMember implements Endpoint {
                     syncsSlowly ? new SimDisk(disks.log, threads::goOnMeanwhile) : disks.log),
                 disks.stores(knownLevel, userRequests, world.strategies().indexing()),
                 HeapSpill::new,
+                ScriptEngine.NONE,
                 clock,
                 world.random(),
                 threads,

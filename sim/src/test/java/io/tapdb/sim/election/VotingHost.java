@@ -3,6 +3,7 @@ package io.tapdb.sim.election;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.script.ScriptEngine;
 import io.tapdb.document.sort.HeapSpill;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.MemberList;
@@ -97,6 +98,7 @@ final class VotingHost implements Endpoint {
             disk,
             new HeapStores(null, null, null),
             HeapSpill::new,
+            ScriptEngine.NONE,
             clock,
             random,
             threads,

@@ -10,9 +10,12 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.ExpressionText;
+import io.tapdb.document.script.ScriptSource;
 import io.tapdb.tools.backup.ToolNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -39,20 +42,37 @@ record Lacks(ToolNode stage) {
       Pattern.compile(
           "(?i)(?:unknown|unrecognized) [a-z :]+'?(\\$\\w+)|^(\\$\\w+) is not supported");
 
-  /** The first name in a command that TapDB lacks. */
+  /** The operators and the command that need JavaScript, which is off by default. */
+  static final Set<String> SCRIPTS =
+      Set.of("$where", "$function", "$accumulator", "mapReduce", "mapreduce");
+
+  /** What to append to the refusal of a name; empty if the name is simply unknown. */
+  static String because(String name) {
+    return SCRIPTS.contains(name) ? ": " + ScriptSource.TURNED_OFF : LeftOut.because(name);
+  }
+
+  /** The first of the {@link #SCRIPTS} in a command or a pipeline. */
+  static Optional<String> script(Value text) {
+    return Optional.ofNullable(text.doc().firstName())
+        .filter(SCRIPTS::contains)
+        .or(() -> Optional.ofNullable(ExpressionText.operatorAmong(text, SCRIPTS)));
+  }
+
+  /** The first name in a command that TapDB lacks, or has only with JavaScript turned on. */
   Optional<String> of(Doc command) {
     if (command.has(TRUNCATED)) {
       return NAME_IN_TEXT
           .matcher(text(command, TRUNCATED))
           .results()
           .map(MatchResult::group)
-          .filter(name -> !LeftOut.because(name).isEmpty())
+          .filter(name -> !because(name).isEmpty())
           .findFirst();
     }
     // the explanation of a write leaves out the stages of its update
     Value stages = command.get(command.has("q") ? "u" : "update");
     return refusal(request(command))
-        .or(() -> refusal(doc("aggregate", "c", "pipeline", stages, "cursor", Doc.EMPTY)));
+        .or(() -> refusal(doc("aggregate", "c", "pipeline", stages, "cursor", Doc.EMPTY)))
+        .or(() -> script(Value.of(command)));
   }
 
   private Optional<String> refusal(Doc request) {

@@ -7,7 +7,6 @@ import static io.tapdb.tools.migrate.side.Bsons.part;
 import static io.tapdb.tools.migrate.side.Bsons.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tapdb.document.LeftOut;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
@@ -43,10 +42,12 @@ final class RecordedQueries {
   private final Lacks lacks;
   private final Report report;
   private final Map<String, Map<String, Use>> uses = new TreeMap<>();
+  private final boolean targetRunsScripts;
   private long read;
   private long partial;
 
-  RecordedQueries(Route route, Lacks lacks, Report report) {
+  RecordedQueries(Route route, Lacks lacks, Report report, boolean targetRunsScripts) {
+    this.targetRunsScripts = targetRunsScripts;
     this.route = route;
     this.lacks = lacks;
     this.report = report;
@@ -82,7 +83,7 @@ final class RecordedQueries {
     int count = use.counts.values().stream().reduce(0, Math::max);
     String by = use.applications.isEmpty() ? "" : " by " + String.join(", ", use.applications);
     String times = count == 1 ? "once" : count + " times";
-    String text = "TapDB refuses " + lack + ", used " + times + by + LeftOut.because(lack);
+    String text = "TapDB refuses " + lack + ", used " + times + by + Lacks.because(lack);
     report.event(
         "query",
         "query: " + namespace + ": " + text,
@@ -142,9 +143,10 @@ final class RecordedQueries {
     partial += command.has(Lacks.TRUNCATED) ? 1 : 0;
     lacks
         .of(command)
+        .filter(lack -> !targetRunsScripts || !Lacks.SCRIPTS.contains(lack))
         // Skip what failed on MongoDB too, probably a typo, unless it is a known feature that
         // TapDB leaves out.
-        .filter(lack -> !entry.has("errCode") || !LeftOut.because(lack).isEmpty())
+        .filter(lack -> !entry.has("errCode") || !Lacks.because(lack).isEmpty())
         .ifPresent(
             lack -> {
               Use use =

@@ -141,6 +141,9 @@ final class Survey {
           "the origin does not show its changes, so finish reads all of it during the pause");
     }
     if (target.isTapdb()) {
+      if (definition.isView()) {
+        checkScripts(definition);
+      }
       return;
     }
     Optional<String> refusal = MongoLimits.refusal(target, definition);
@@ -248,6 +251,21 @@ final class Survey {
     }
   }
 
+  private boolean targetRunsScripts() {
+    return route.target() != null
+        && !route
+            .target()
+            .admin(doc("buildInfo", 1))
+            .get("javascriptEngine")
+            .sameBytes(Value.of("none"));
+  }
+
+  private void checkScripts(CollectionDefinition view) {
+    Lacks.script(Value.of(view.options()))
+        .filter(name -> !targetRunsScripts())
+        .ifPresent(name -> remark(view.name(), "reading it needs " + name + Lacks.because(name)));
+  }
+
   /** Tries the definitions and the recorded queries on an empty node in this process. */
   private void dryRun(Report report, List<Path> logs) {
     if (!target.isTapdb() || (route.origin().server().isTapdb() && logs.isEmpty())) {
@@ -263,7 +281,7 @@ final class Survey {
         Refusals.of(stage, adapted, indexes)
             .forEach(refusal -> refused(definition, refusal.index(), refusal.toString()));
       }
-      new RecordedQueries(route, new Lacks(stage), report).print(logs);
+      new RecordedQueries(route, new Lacks(stage), report, targetRunsScripts()).print(logs);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.script;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryClaim;
+import io.tapdb.document.Reservation;
+import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.script.ScriptEngine;
+import io.tapdb.script.io.Coroutine;
+import java.util.Arrays;
+import java.util.List;
+import run.endive.wasm.WasmEngineException;
+
+/**
+ * Exchanges texts with one running QuickJS, and keeps that within its bounds. The engine's loop is
+ * a {@link Coroutine}: it stands still between requests, and at each check.
+ */
+final class Channel implements GuestMemory.Bounds, AutoCloseable {
+  /** Enough for all calls that fit the stack in the linear memory. Unused parts take no memory. */
+  private static final long STACK_BYTES = 16 << 20;
+
+  /** The instance with its tables, and the usual part of the thread's stack. */
+  private static final int BASE_BYTES = 256 << 10;
+
+  /** So many bytes of the thread's stack are taken for one of the stack in the linear memory. */
+  private static final int STACK_FACTOR = 8;
+
+  /** A reply is copied out, and each string in it is decoded. */
+  private static final int REPLY_FACTOR = 1 + MemoryClaim.BUFFER_FACTOR;
+
+  private static final byte[] NOTHING = {};
+
+  /** How a request has ended, in the form of {@link ReplyReader}. */
+  record Reply(boolean isFailure, byte[] text) {}
+
+  private final ScriptEngine.Host host;
+  private final Reservation account;
+  private final GuestMemory memory;
+  private final Guest guest;
+  private final Coroutine loop;
+  private final HostFunctions functions;
+  private final MemoryClaim replies;
+  private long charged;
+  private int deepestStack;
+
+  private byte[] outgoing = NOTHING;
+  private int sent;
+  private boolean isAnswered;
+  private Reply reply = new Reply(false, NOTHING);
+  private boolean isStarted;
+
+  Channel(Image image, ScriptEngine.Host host) {
+    this.host = host;
+    this.account = host.operation().memory();
+    this.replies = new MemoryClaim(host.operation());
+    this.memory = image.newMemory(this);
+    this.guest = new Guest(memory, host.clock(), this::receive);
+    this.loop = new Coroutine("script", STACK_BYTES, self -> image.serve(guest));
+    this.functions = new HostFunctions(host, loop::pause);
+  }
+
+  /**
+   * Sends a request, and runs the engine until it replies. The memory of the reply stays charged
+   * until the next. After an exception, the channel is of no more use.
+   */
+  Reply exchange(byte[] request) {
+    try (ScriptEngine.Watch watch = host.watch()) {
+      if (!isStarted) {
+        isStarted = true;
+        allocate(BASE_BYTES);
+        run(watch);
+      }
+      outgoing = request;
+      run(watch);
+      return reply;
+    } catch (StackOverflowError deep) {
+      throw tooDeep();
+    } catch (WasmEngineException | IndexOutOfBoundsException trap) {
+      throw guest.hasOverflowed() || trap.getCause() instanceof StackOverflowError
+          ? tooDeep()
+          : failure("the JavaScript engine has stopped: " + trap.getMessage());
+    }
+  }
+
+  private void run(ScriptEngine.Watch watch) {
+    isAnswered = false;
+    while (loop.resume()) {
+      if (isAnswered) {
+        return;
+      }
+      watch.check();
+    }
+    host.operation().checkForInterrupt();
+    throw failure("the JavaScript engine has stopped");
+  }
+
+  private static TapdbException tooDeep() {
+    return failure("InternalError: too much recursion");
+  }
+
+  static TapdbException failure(String message) {
+    return new TapdbException(ErrorCode.JS_INTERPRETER_FAILURE, message);
+  }
+
+  /** The kinds are those of {@code host.js}. */
+  private byte[] receive(char kind, int address, int length) {
+    if (kind == 'm') {
+      return nextPart();
+    }
+    chargeReply(length);
+    byte[] text = memory.readBytes(address, length);
+    if (kind == 'a') {
+      Value answer = functions.call(ReplyReader.read(text, List.of(), host.operation()));
+      try (RequestWriter writer = new RequestWriter(host.operation(), false)) {
+        outgoing = writer.request(0, 0, List.of(answer));
+      }
+    } else {
+      reply = new Reply(kind == 'f', text);
+      isAnswered = true;
+      loop.suspend();
+    }
+    sent = 0;
+    return outgoing.length <= Guest.MAX_ANSWER_BYTES ? outgoing : "+".getBytes(UTF_8);
+  }
+
+  private synchronized void chargeReply(int length) {
+    replies.resize((long) REPLY_FACTOR * length);
+  }
+
+  /** The next part of a long text; empty after the last. */
+  private byte[] nextPart() {
+    int end = (int) Math.min(outgoing.length, (long) sent + Guest.MAX_ANSWER_BYTES);
+    while (end < outgoing.length && (outgoing[end] & 0xC0) == 0x80) {
+      // each part must be valid UTF-8
+      end--;
+    }
+    byte[] part = Arrays.copyOfRange(outgoing, sent, end);
+    sent = end;
+    return part;
+  }
+
+  @Override
+  public void grow(long bytes) {
+    if (bytes > host.maxHeapBytes()) {
+      throw new TapdbException(
+          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          "the script is out of memory: it needs more than the "
+              + (host.maxHeapBytes() >> 20)
+              + " MB of the parameter jsHeapLimitMB");
+    }
+  }
+
+  @Override
+  public synchronized void allocate(int bytes) {
+    // sparingly, so that scripts leave room for other requests
+    if (!account.tryGrowSparingly(bytes)) {
+      throw new TapdbException(
+          ErrorCode.EXCEEDED_MEMORY_LIMIT,
+          "the script is out of memory: it has "
+              + charged
+              + " bytes, and the node can spare no more; run fewer at once, or start the node with"
+              + " a larger --memoryMB");
+    }
+    charged += bytes;
+  }
+
+  @Override
+  public void check() {
+    // what a thread has used of its stack stays resident until it ends
+    int stack = guest.stackBytes();
+    if (stack > deepestStack) {
+      allocate(STACK_FACTOR * (stack - deepestStack));
+      deepestStack = stack;
+    }
+    loop.suspend();
+  }
+
+  @Override
+  public synchronized void close() {
+    loop.cancel();
+    replies.close();
+    account.shrink(charged);
+    charged = 0;
+  }
+}
