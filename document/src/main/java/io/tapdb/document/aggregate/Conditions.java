@@ -39,6 +39,15 @@ final class Conditions {
     return !condition.isNegated() && !hasNumber(condition.path()) && !condition.matches(Doc.EMPTY);
   }
 
+  /**
+   * The path of a condition, if a row that meets it after a stage has set another path has met it
+   * before; else null. The stage may have replaced an array or a scalar on its way, but then it has
+   * left no value beside its own.
+   */
+  static FieldPath impliedBeside(PathFilter condition, FieldPath set) {
+    return needsValue(condition) && !condition.path().overlaps(set) ? condition.path() : null;
+  }
+
   static boolean hasNumber(FieldPath path) {
     return path.parts().stream().anyMatch(part -> FieldPath.arrayIndex(part) >= 0);
   }

@@ -19,6 +19,7 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.PathFilter;
 import java.util.List;
 
 /**
@@ -145,6 +146,11 @@ final class GraphLookup implements Stage {
   public boolean keeps(String path) {
     // setting a.b replaces an array in a, and so changes a.c too
     return !FieldPath.of(path).first().equals(as.first());
+  }
+
+  @Override
+  public FieldPath impliedAt(PathFilter condition) {
+    return Conditions.impliedBeside(condition, as);
   }
 
   @Override

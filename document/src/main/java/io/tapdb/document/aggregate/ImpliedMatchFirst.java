@@ -22,8 +22,7 @@ final class ImpliedMatchFirst implements RewriteRule {
 
   @Override
   public List<Stage> apply(Stage first, Stage second, WorkMeter meter) {
-    if (!(second instanceof Match match)
-        || !(first instanceof Redact || first instanceof ProjectionStage)) {
+    if (!(second instanceof Match match) || !implies(first)) {
       return null;
     }
     List<Filter> copies = new ArrayList<>();
@@ -44,6 +43,14 @@ final class ImpliedMatchFirst implements RewriteRule {
     return copies.isEmpty()
         ? null
         : List.of(new Match(Filters.and(copies)), first, new Match(match.filter(), copied));
+  }
+
+  private static boolean implies(Stage stage) {
+    return stage instanceof Redact
+        || stage instanceof ProjectionStage
+        || stage instanceof Lookup
+        || stage instanceof UnwoundLookup
+        || stage instanceof GraphLookup;
   }
 
   private static FieldPath source(PathFilter leaf, Stage stage, WorkMeter meter) {

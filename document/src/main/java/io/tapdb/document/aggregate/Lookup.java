@@ -18,6 +18,7 @@ import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
+import io.tapdb.document.filter.PathFilter;
 import java.util.List;
 import java.util.Map;
 
@@ -229,6 +230,11 @@ final class Lookup implements Stage {
   public boolean keeps(String path) {
     // setting a.b replaces an array in a, and so changes a.c too
     return !FieldPath.of(path).first().equals(arguments.as().first());
+  }
+
+  @Override
+  public FieldPath impliedAt(PathFilter condition) {
+    return Conditions.impliedBeside(condition, arguments.as());
   }
 
   @Override

@@ -4,12 +4,14 @@ package io.tapdb.document.aggregate;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
+import io.tapdb.document.filter.PathFilter;
 import java.util.List;
 
 /**
@@ -77,6 +79,11 @@ record UnwoundLookup(Lookup lookup, Unwind unwind, Filter wanted) implements Sta
   @Override
   public boolean keeps(String path) {
     return lookup.keeps(path) && unwind.keeps(path);
+  }
+
+  @Override
+  public FieldPath impliedAt(PathFilter condition) {
+    return unwind.keeps(condition.path().text()) ? lookup.impliedAt(condition) : null;
   }
 
   @Override

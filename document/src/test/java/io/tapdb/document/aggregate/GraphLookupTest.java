@@ -55,7 +55,9 @@ class GraphLookupTest {
   void onlyFiltersOfOtherFieldsRunBeforeIt() {
     Pipeline pipeline =
         PipelineFixture.parse(
-            "[" + stage("as: 'r.x'") + ", {$match: {a: 1, 'r.y': 1}}, {$count: 'n'}]");
+            "["
+                + stage("as: 'r.x'")
+                + ", {$match: {a: 1, 'r.y': null, 'r.x.y': 1}}, {$count: 'n'}]");
     assertThat(Filters.dependencies(pipeline.findPart().filter())).hasToString("[a]");
     assertThat(pipeline.findPart().needed().covers("s")).isTrue();
   }

@@ -83,7 +83,7 @@ class PipelineTest {
             {$limit: 5}, {$match: {b: 2}} | {$limit: NumberLong(5)}, {$match: {b: {$eq: 2}}}
             {$sort: {a: 1}}, {$limit: 5}, {$match: {b: 2}} | {$sort: {sortKey: {a: 1}, limit: NumberLong(5)}}, {$match: {b: {$eq: 2}}}
             {$addFields: {x: 1}}, {$match: {$expr: {$eq: ["$$ROOT", 1]}}} | {$addFields: {x: 1}}, {$match: {$expr: {$eq: ["$$ROOT", 1]}}}
-            {$lookup: {from: "c", pipeline: [], as: "a.b"}}, {$match: {"a.c": 1}} | {$lookup: {from: "c", pipeline: [], as: "a.b"}}, {$match: {"a.c": {$eq: 1}}}
+            {$lookup: {from: "c", pipeline: [], as: "a.b"}}, {$match: {"a.c": null}} | {$lookup: {from: "c", pipeline: [], as: "a.b"}}, {$match: {"a.c": {$eq: null}}}
             {$unwind: {path: "$x", includeArrayIndex: "a.b"}}, {$match: {"a.c": 1}} | {$unwind: {path: "$x", includeArrayIndex: "a.b"}}, {$match: {"a.c": {$eq: 1}}}
             {$unionWith: "c"}, {$match: {$alwaysFalse: 1}} | {$match: {$alwaysFalse: 1}}, {$unionWith: {coll: "c", pipeline: [{$match: {$alwaysFalse: 1}}]}}
             {$lookup: {from: "c", localField: "a", foreignField: "b", as: "f"}}, {$match: {a: 1}} | {$match: {a: {$eq: 1}}}, {$lookup: {from: "c", localField: "a", foreignField: "b", as: "f"}}

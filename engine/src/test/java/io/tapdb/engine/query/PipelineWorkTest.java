@@ -51,6 +51,18 @@ class PipelineWorkTest {
   }
 
   @Test
+  void aMatchOnAFieldBesideAJoinedOneUsesItsIndex() {
+    engine.insert("{_id: 600, s: [{x: 7}]}");
+    examines(
+        """
+        {$lookup: {from: "c", localField: "a", foreignField: "_id", as: "s.j"}}, {$match: {"s.x": 7}} | 2 | 6 | 6
+        {$lookup: {from: "c", localField: "a", foreignField: "_id", as: "s.j"}}, {$unwind: "$s.j"}, {$match: {"s.x": 7}} | 2 | 6 | 6
+        {$graphLookup: {from: "c", startWith: 1, connectFromField: "no", connectToField: "_id", as: "s.j"}}, {$match: {"s.x": 7}} | 2 | 6 | 6
+        {$lookup: {from: "c", localField: "a", foreignField: "_id", as: "s.j"}}, {$match: {"s.x": {$ne: 7}}} | 599 | 601 | 1202
+        """);
+  }
+
+  @Test
   void skippedDocumentsAreNotRead() {
     examines(
         """
