@@ -12,8 +12,12 @@ import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 
-/** The work of one request, as a profiler has recorded it. */
-record Cost(long keys, long documents, boolean sorts, String plan) {
+/**
+ * The work of one request, as a profiler has recorded it.
+ *
+ * @param planning what trials and abandoned plans have examined; MongoDB does not tell
+ */
+record Cost(long keys, long documents, boolean sorts, String plan, long planning) {
   private static final int FACTOR = 2;
   private static final int SLACK = 100;
 
@@ -22,12 +26,20 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
 
   private static final Pattern STAGE = Pattern.compile("\\b[A-Z][A-Z_]+\\b");
 
+  /** The rounds of a trial add up to this many times the work of the winner, for each plan. */
+  private static final int ROUNDS = 8;
+
+  Cost(long keys, long documents, boolean sorts, String plan) {
+    this(keys, documents, sorts, plan, 0);
+  }
+
   static Cost of(BsonDocument record) {
     return new Cost(
         record.getNumber("keysExamined", new BsonInt32(0)).longValue(),
         record.getNumber("docsExamined", new BsonInt32(0)).longValue(),
         record.getBoolean("hasSortStage", BsonBoolean.FALSE).getValue(),
-        record.getString("planSummary", new BsonString("")).getValue());
+        record.getString("planSummary", new BsonString("")).getValue(),
+        record.getNumber("planningExamined", new BsonInt32(0)).longValue());
   }
 
   /** In which way it is too much beside MongoDB's cost, if it is. */
@@ -46,7 +58,27 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
         : Optional.empty();
   }
 
-  private long examined() {
+  /**
+   * Whether a run that has begun with a trial has taken too much in all.
+   *
+   * @param plans about how many compete
+   */
+  boolean triesTooMuchBeside(Cost mongod, int plans) {
+    long allowed = Math.max(examined(), FACTOR * mongod.examined() + SLACK);
+    return planning + examined() > (long) ROUNDS * plans * allowed;
+  }
+
+  /** Whether planning adds more than it may from the tenth run of a shape on. */
+  boolean plansTooMuch() {
+    return planning > examined() / 10 + 10;
+  }
+
+  /** The same with its planning as further keys. */
+  Cost withPlanning() {
+    return new Cost(keys + planning, documents, sorts, plan);
+  }
+
+  long examined() {
     return keys + documents;
   }
 
@@ -73,6 +105,13 @@ record Cost(long keys, long documents, boolean sorts, String plan) {
   @Override
   public String toString() {
     String scans = parts().distinct().collect(Collectors.joining(", "));
-    return keys + " keys, " + documents + " documents, " + (sorts ? "sort, " : "") + scans;
+    return keys
+        + " keys, "
+        + documents
+        + " documents, "
+        + planning
+        + " in planning, "
+        + (sorts ? "sort, " : "")
+        + scans;
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -24,8 +25,15 @@ final class CostComparison implements CostTolerance.Probe {
     boolean differs() {
       return detail != null;
     }
+
+    /** Whether both servers have answered, and TapDB's cost is in the bound without any excuse. */
+    boolean isWithinBound() {
+      return name.equals(ALIKE) || name.equals(CHEAPER);
+    }
   }
 
+  private static final String ALIKE = "like MongoDB";
+  private static final String CHEAPER = "far cheaper";
   private static final int TIME_IS_UP = 50;
 
   /**
@@ -36,10 +44,13 @@ final class CostComparison implements CostTolerance.Probe {
       Pattern.compile(
           "parallel arrays|on multikey paths cannot use an index|invert inexact bounds");
 
+  private static final int SETTLED_RUN = 10;
+
   private final ProfiledServer mongod;
   private final ProfiledServer tapdb;
   private final Set<Workload.Index> hidden = new HashSet<>();
   private List<Workload.Index> indexes = List.of();
+  private long documents;
 
   CostComparison(ProfiledServer mongod, ProfiledServer tapdb) {
     this.mongod = mongod;
@@ -52,6 +63,7 @@ final class CostComparison implements CostTolerance.Probe {
     tapdb.clear();
     indexes = workload.indexes().stream().filter(mongod::create).toList();
     assertThat(indexes).allMatch(tapdb::create);
+    documents = workload.shop().collections().values().stream().mapToLong(List::size).sum();
     mongod.fill(workload.shop());
     tapdb.fill(workload.shop());
     return indexes;
@@ -110,7 +122,43 @@ final class CostComparison implements CostTolerance.Probe {
           ? new Verdict("MongoDB's plan changes its answer", null)
           : wrong("MongoDB's", query, expected.reply(), found);
     }
-    return judge(query, expected.cost(), found.cost());
+    return found.cost().triesTooMuchBeside(expected.cost(), indexes.size())
+        ? excess("trials", query, expected.cost(), found.cost())
+        : judge(query, expected.cost(), found.cost());
+  }
+
+  /**
+   * Judges the tenth run of a request, whose planning counts as work. The plans are forgotten
+   * afterwards, since MongoDB has not had these runs.
+   */
+  Verdict judgeSettled(BsonDocument request) {
+    Cost expected = mongod.measure(request).cost();
+    tapdb.forgetPlans();
+    BsonDocument first = tapdb.run(request);
+    IntStream.range(2, SETTLED_RUN).forEach(run -> tapdb.run(request));
+    ProfiledServer.Outcome found = tapdb.measure(request);
+    Query query = new Query(request);
+    Verdict verdict;
+    if (Answers.code(found.reply()) != 0 || !new Results(query).agree(first, found.reply())) {
+      verdict = wrong("the first run's", query, first, found);
+    } else if (found.cost().plansTooMuch()) {
+      verdict = excess("planning", query, expected, found.cost());
+    } else {
+      verdict = judge(query, expected, found.cost().withPlanning());
+    }
+    tapdb.forgetPlans();
+    return new Verdict(verdict.name() + ", tenth run", verdict.detail());
+  }
+
+  /** Runs a request on both servers until they trust its plan. */
+  void settle(BsonDocument request) {
+    for (int run = 1; run < SETTLED_RUN; run++) {
+      int code = Answers.code(mongod.run(request));
+      if (code != 0) {
+        return;
+      }
+      tapdb.run(request);
+    }
   }
 
   /** MongoDB's reply from scans alone. A hint does not reach a union or a join. */
@@ -125,17 +173,17 @@ final class CostComparison implements CostTolerance.Probe {
   private Verdict judge(Query query, Cost expected, Cost found) {
     Optional<String> excess = found.excessOver(expected);
     if (excess.isEmpty()) {
-      return new Verdict(
-          expected.excessOver(found).isEmpty() ? "like MongoDB" : "far cheaper", null);
+      return new Verdict(expected.excessOver(found).isEmpty() ? ALIKE : CHEAPER, null);
     }
     return CostTolerance.covering(new CostTolerance.Excess(query, expected, found, this))
         .map(quote -> new Verdict(quote, null))
-        .orElseGet(
-            () ->
-                new Verdict(
-                    "%s of %s: %s against %s"
-                        .formatted(excess.get(), query.kind(), found.stages(), expected.stages()),
-                    "  MongoDB: " + expected + "\n  TapDB:   " + found));
+        .orElseGet(() -> excess(excess.get(), query, expected, found));
+  }
+
+  private static Verdict excess(String what, Query query, Cost expected, Cost found) {
+    return new Verdict(
+        "%s of %s: %s against %s".formatted(what, query.kind(), found.stages(), expected.stages()),
+        "  MongoDB: " + expected + "\n  TapDB:   " + found);
   }
 
   /** Whether a {@code find} that may choose among its matches has returned only such, once each. */
@@ -187,6 +235,11 @@ final class CostComparison implements CostTolerance.Probe {
   @Override
   public List<BsonDocument> indexes() {
     return indexes.stream().map(Workload.Index::definition).toList();
+  }
+
+  @Override
+  public long documents() {
+    return documents;
   }
 
   @Override

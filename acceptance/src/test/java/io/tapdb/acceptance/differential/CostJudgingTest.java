@@ -26,6 +26,11 @@ class CostJudgingTest {
     }
 
     @Override
+    public long documents() {
+      return 1000;
+    }
+
+    @Override
     public boolean costsTooMuchWithoutCache(BsonDocument request) {
       return true;
     }
@@ -231,6 +236,12 @@ class CostJudgingTest {
             new Cost(900, 900, false, "IXSCAN {\"a\": 1, \"b\": 1}"),
             new Further(0, true, List.of(index)));
     assertThat(excuse.isPresent()).isEqualTo(isExcused);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 20, false", "100, 21, true", "0, 10, false"})
+  void theTenthRunMayPlanATenthAndTen(long keys, long planning, boolean tooMuch) {
+    assertThat(new Cost(keys, 0, false, "", planning).plansTooMuch()).isEqualTo(tooMuch);
   }
 
   @Test

@@ -28,6 +28,12 @@ final class CostSearch {
   /** Shrinking can make a join large in other ways. */
   private static final BsonInt32 MAX_MILLIS_OF_ATTEMPT = new BsonInt32(1000);
 
+  /** Of so many shapes, one is also judged by its tenth run. */
+  private static final int SETTLED_EVERY = 8;
+
+  /** Of so many requests, one may cost too much. */
+  private static final int REQUESTS_PER_EXCESS = 5000;
+
   /** The requests of one shape, up to the one that differs. */
   private record Finding(List<BsonDocument> requests, CostComparison.Verdict verdict) {}
 
@@ -55,7 +61,11 @@ final class CostSearch {
       List<Workload.Index> indexes = comparison.load(workload);
       List<Finding> findings = new ArrayList<>();
       for (int shape = 0; shape < shapes; shape++) {
-        judge(workload.nextShape(rule)).ifPresent(findings::add);
+        List<BsonDocument> requests = workload.nextShape(rule);
+        if (requests.size() > 1 && shape % 2 == 0) {
+          comparison.settle(requests.getFirst());
+        }
+        judge(requests, shape % SETTLED_EVERY == 1).ifPresent(findings::add);
       }
       nanosToShrink += (System.nanoTime() - start) / 2;
       // only now, since shrinking changes the plan caches
@@ -66,9 +76,13 @@ final class CostSearch {
     }
   }
 
-  private Optional<Finding> judge(List<BsonDocument> requests) {
+  private Optional<Finding> judge(List<BsonDocument> requests, boolean settles) {
     for (int i = 0; i < requests.size(); i++) {
       CostComparison.Verdict verdict = comparison.judge(requests.get(i), true);
+      if (settles && i == requests.size() - 1 && verdict.isWithinBound()) {
+        passed.merge(verdict.name(), 1, Integer::sum);
+        verdict = comparison.judgeSettled(requests.get(i));
+      }
       (verdict.differs() ? differences : passed).merge(verdict.name(), 1, Integer::sum);
       if (verdict.differs()) {
         return Optional.of(new Finding(requests.subList(0, i + 1), verdict));
@@ -99,7 +113,7 @@ final class CostSearch {
         repeated(finding, List.of(finding.requests.getLast()))
             .or(() -> repeated(finding, finding.requests));
     if (again.isEmpty()) {
-      return unshrunk(finding, "needs the plans of other shapes");
+      return unshrunk(finding, "needs the plans of other runs");
     }
     List<BsonDocument> requests =
         Shrinker.shrink(
@@ -159,13 +173,26 @@ final class CostSearch {
         + finding.verdict.detail();
   }
 
-  boolean hasFound() {
-    return !differences.isEmpty();
+  boolean hasWrongAnswer() {
+    return differences.keySet().stream().anyMatch(kind -> kind.startsWith("answer"));
+  }
+
+  /** Whether more requests have cost too much than a simple planner is worth. */
+  boolean hasTooManyExcesses() {
+    return sum(differences) > Math.ceilDiv(sum(passed) + sum(differences), REQUESTS_PER_EXCESS);
+  }
+
+  private static int sum(Map<String, Integer> verdicts) {
+    return verdicts.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   /** How many requests were judged in which way. */
   String report() {
-    return passed
+    return sum(differences)
+        + " of "
+        + (sum(passed) + sum(differences))
+        + " requests differ: "
+        + passed
         + differences.entrySet().stream()
             .map(kind -> "\n" + kind.getValue() + " x " + kind.getKey())
             .collect(Collectors.joining());

@@ -16,7 +16,10 @@ import org.bson.BsonDocument;
 import org.bson.BsonNull;
 import org.bson.BsonString;
 
-/** All the ways in which a request may cost more. Each quotes {@code docs/use/indexes.md}. */
+/**
+ * All the ways in which a request may cost more. Each quotes {@code docs/use/indexes.md}, and has a
+ * bound beyond which it excuses nothing.
+ */
 record CostTolerance(String quote, Predicate<Excess> test) {
   /** Sends further requests to both servers. */
   interface Probe {
@@ -24,6 +27,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
 
     /** The definitions of all indexes. */
     List<BsonDocument> indexes();
+
+    /** How many documents all collections have. */
+    long documents();
 
     Cost costOnNode(BsonDocument request);
 
@@ -44,30 +50,38 @@ record CostTolerance(String quote, Predicate<Excess> test) {
           new CostTolerance(
               "A partial index for null also holds", CostTolerance::testsForUndefined),
           new CostTolerance(
-              "An index with a collation serves no pattern", CostTolerance::readsAllStrings),
+              "An index with a collation serves no pattern",
+              inOnePass(CostTolerance::readsAllStrings)),
           new CostTolerance("Nor does it cover", CostTolerance::lacksTypesOfNumbers),
-          new CostTolerance("A list of values gives an order only", CostTolerance::mergesAnywhere),
+          new CostTolerance(
+              "A list of values gives an order only", inOnePass(CostTolerance::mergesAnywhere)),
           new CostTolerance("MongoDB may keep a cached plan", CostTolerance::keepsPartialIndex),
           new CostTolerance("Which match comes first is luck", CostTolerance::isUnlucky),
           new CostTolerance("It is luck too if a limit falls", CostTolerance::meetsMatchesLater),
           new CostTolerance(
               "A wildcard index notes the paths with arrays in 64 bits",
-              CostTolerance::sharesBitOfArrays),
+              inOnePass(CostTolerance::sharesBitOfArrays)),
           new CostTolerance(
               "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
           new CostTolerance("An index that serves only the sort", CostTolerance::sortsFromTable),
           new CostTolerance("A `$limit` behind `$unwind`", CostTolerance::sortsBeforeUnwinding),
-          new CostTolerance("The lookups of a join earn", CostTolerance::trustsInJoin),
+          new CostTolerance("A trusted plan is kept", CostTolerance::trustsPlan),
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
-              CostTolerance::sortsBySparse),
+              inOnePass(CostTolerance::sortsBySparse)),
           new CostTolerance(
-              "In `$expr`, `$lte` also matches a missing field", CostTolerance::missesMissing),
-          new CostTolerance("so TapDB uses no sparse index", CostTolerance::missesBySparse),
-          new CostTolerance("Different values can have the same key", CostTolerance::jumpsBlindly));
+              "In `$expr`, `$lte` also matches a missing field",
+              inOnePass(CostTolerance::missesMissing)),
+          new CostTolerance(
+              "so TapDB uses no sparse index", inOnePass(CostTolerance::missesBySparse)),
+          new CostTolerance(
+              "Different values can have the same key", inOnePass(CostTolerance::jumpsBlindly)));
 
   /** The most keys that a document has in an index with an array. */
   private static final int MAX_ELEMENTS = 4;
+
+  /** A trusted plan may do its usual work, and waste four times as much. */
+  private static final int TRUSTED_FACTOR = 5;
 
   private static final Pattern OF_WILDCARD = Pattern.compile("\\$_path: 1, ([\\w.]+):");
   private static final Pattern INCOMPLETE =
@@ -81,6 +95,11 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         .filter(each -> each.test.test(excess))
         .map(CostTolerance::quote)
         .findFirst();
+  }
+
+  /** The bound where TapDB lacks a plan: a key and a document for each document that there is. */
+  private static Predicate<Excess> inOnePass(Predicate<Excess> cause) {
+    return excess -> excess.tapdb.examined() <= 2 * excess.probe.documents() && cause.test(excess);
   }
 
   /** MongoDB returns values from keys, and TapDB's excess is the matches with null in these. */
@@ -167,7 +186,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         && excess.probe.count(query.as("count", "query", new BsonDocument("$and", conditions))) > 0;
   }
 
-  private static boolean shareBit(FieldPath one, FieldPath other) {
+  static boolean shareBit(FieldPath one, FieldPath other) {
     return LongStream.range(0, Long.SIZE)
         .anyMatch(
             bit ->
@@ -224,6 +243,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     return excess.tapdb.sorts()
         && !excess.mongod.sorts()
         && excess.mongod.plan().contains("items.")
+        && indexesOfMongod(excess).anyMatch(index -> index.containsKey("sparse"))
         && excess.query.stages().stream()
             .anyMatch(stage -> stage.containsKey("$sort") && Values.text(stage).contains("items."));
   }
@@ -319,8 +339,10 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         .filter(index -> scanned.equals(Set.of(List.copyOf(index.getDocument("key").keySet()))));
   }
 
-  private static boolean trustsInJoin(Excess excess) {
-    return joins(excess.query) && !excess.probe.costsTooMuchWithoutCache(excess.query.request());
+  /** A trial finds a plan within the bound, and the cached one is not far worse. */
+  private static boolean trustsPlan(Excess excess) {
+    return excess.tapdb.examined() <= TRUSTED_FACTOR * (excess.mongod.examined() + 100)
+        && !excess.probe.costsTooMuchWithoutCache(excess.query.request());
   }
 
   private static boolean joins(Query query) {

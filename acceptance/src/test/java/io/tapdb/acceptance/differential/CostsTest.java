@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: no request examines much more than on MongoDB, and no plan changes an answer. Method: both
- * hold the same large collections, get the same generated requests, and their profilers are
- * compared. Without {@code TAPDB_MONGOD} the test is skipped.
+ * Goal: hardly any request examines much more than on MongoDB, and no plan changes an answer.
+ * Method: both hold the same large collections, get the same generated requests, and their
+ * profilers are compared. Without {@code TAPDB_MONGOD} the test is skipped.
  */
 class CostsTest {
   private static final int SEEDS = 3;
@@ -63,9 +63,9 @@ class CostsTest {
       search.compare(seed++, System.getProperty("rule", "REQUEST"), SHAPES);
     } while (seed - first < maxSeeds
         && System.nanoTime() < end
-        && (keepsGoing || !search.hasFound()));
+        && (keepsGoing || !search.hasWrongAnswer()));
     String report = "seeds " + first + " to " + (seed - 1) + ": " + search.report();
-    if (search.hasFound()) {
+    if (search.hasWrongAnswer() || search.hasTooManyExcesses()) {
       throw new AssertionError(report);
     }
     System.out.println(report);

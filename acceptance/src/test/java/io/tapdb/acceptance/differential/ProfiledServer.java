@@ -33,7 +33,8 @@ final class ProfiledServer implements AutoCloseable {
       BsonDocument.parse(
           """
           {find: 'system.profile', sort: {$natural: -1}, limit: 1, projection:
-            {ns: 1, keysExamined: 1, docsExamined: 1, hasSortStage: 1, planSummary: 1}}""");
+            {ns: 1, keysExamined: 1, docsExamined: 1, hasSortStage: 1, planSummary: 1,
+             planningExamined: 1}}""");
 
   private final Client client;
   private final BsonDocument session = new BsonDocument("id", new BsonBinary(UUID.randomUUID()));

@@ -73,11 +73,11 @@ public record PushedDownFind(
   }
 
   /**
-   * How many of the sorted documents may be enough for a later limit; 0 if there is none. More are
-   * read if the stages before it drop rows.
+   * How many of the documents may be enough for a later limit; 0 if there is none. More are read if
+   * the stages before it drop rows.
    */
   public long expectedRows() {
-    return sort == null || limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
+    return limit > 0 ? 0 : SortIntoFind.laterLimit(rest.stages(), 0);
   }
 
   /** The needed paths that are not only sorted by. */

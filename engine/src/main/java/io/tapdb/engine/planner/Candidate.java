@@ -10,7 +10,6 @@ import io.tapdb.engine.plan.SeriesMerge;
 import io.tapdb.engine.plan.SortKeys;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.plan.SortRows;
-import io.tapdb.engine.plan.Union;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -57,11 +56,6 @@ public record Candidate(
             guard);
   }
 
-  /** The same plan for all of its rows. */
-  Candidate withoutSkipLimit() {
-    return new Candidate(name, rows, sort, fetchesLate, SkipLimit.ALL, guard);
-  }
-
   /** All steps. */
   public PlanNode root() {
     return skipLimit.over(inOrder(guardedRows()), fetchesLate);
@@ -96,33 +90,6 @@ public record Candidate(
     return step instanceof SeriesMerge || step.inputs().stream().anyMatch(Candidate::mergesSeries);
   }
 
-  /** Whether it reads the branches of an {@code $or} one after another. */
-  boolean hasUnion() {
-    return hasUnion(rows);
-  }
-
-  private static boolean hasUnion(PlanNode step) {
-    return step instanceof Union
-        || (step.inputs().size() == 1 && hasUnion(step.inputs().getFirst()));
-  }
-
-  /** Whether it may meet several keys of a document: in arrays, or in the branches of a union. */
-  boolean mayRepeatDocuments() {
-    return mayRepeat(rows);
-  }
-
-  private static boolean mayRepeat(PlanNode step) {
-    return step instanceof IndexScan scan
-        ? scan.bounds().mayRepeatDocuments()
-        : step instanceof Union || step.inputs().stream().anyMatch(Candidate::mayRepeat);
-  }
-
-  /** Whether its {@link #rows}, or those of a branch of them, come from index keys alone. */
-  boolean findsSomeByKeys() {
-    return hasOnlyKeys(rows)
-        || (rows instanceof Union && rows.inputs().stream().anyMatch(Candidate::hasOnlyKeys));
-  }
-
   /** Whether it reads no documents at all. */
   public boolean isCovered() {
     return !fetchesLate && hasOnlyKeys(rows);
@@ -139,14 +106,9 @@ public record Candidate(
     return true;
   }
 
-  /** Whether it may end before it has found all matching documents. */
-  boolean endsEarly() {
-    return ordered() && skipLimit.likely().limit() > 0;
-  }
-
-  /** Whether it ends early only if a later stage stops reading as expected, which it may not. */
-  boolean hopesToEndEarly() {
-    return endsEarly() && skipLimit.limit() == 0;
+  /** Whether such a limit may end it before it has found all matching documents. */
+  boolean endsEarly(SkipLimit window) {
+    return ordered() && window.limit() > 0;
   }
 
   /** Whether it reads the whole collection. */

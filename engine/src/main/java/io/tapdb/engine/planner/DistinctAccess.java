@@ -85,7 +85,7 @@ final class DistinctAccess {
         choice.index().isMultikey(field)
             ? CoveredProjection.ofElements(scan, field, use.scope().spec().needed())
             : use.rows(scan, true);
-    return new Access(choice.name(), rows, true);
+    return new Access(choice.name() + " distinct", rows, true);
   }
 
   /** The opposite direction then gives another order than the reverse. */

@@ -7,12 +7,15 @@ import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Or;
 import io.tapdb.document.sort.SortPattern;
+import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.KeyOrder;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.SortMerge;
 import io.tapdb.engine.plan.Union;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
 
@@ -22,11 +25,14 @@ import java.util.function.Function;
  * they are tested on the result instead.
  */
 final class OrAccess {
-  /** How many {@code $or} of one conjunction are planned. */
-  private static final int MAX_ORS = 6;
+  /** How many {@code $or} of one conjunction are planned; the most promising if it has more. */
+  private static final int MAX_ORS = 16;
 
-  /** How many ways through ordinary indexes a branch gets. */
-  private static final int MAX_WAYS = 6;
+  /** The branches of an {@code $or} share so many ways through ordinary indexes, best first. */
+  private static final int MAX_WAYS = 2048;
+
+  /** Each branch gets so many, however many branches there are. */
+  private static final int MIN_WAYS = 6;
 
   /** A merge keeps a cursor open for each scan below it. */
   private static final int MAX_MERGED = 200;
@@ -59,12 +65,41 @@ final class OrAccess {
   private OrAccess(AccessPaths paths, List<Filter> conditions, Allowance copies) {
     this.paths = paths;
     this.copies = copies;
-    int ors = 0;
+    List<Filter> ors = new ArrayList<>(0);
     for (Filter condition : conditions) {
-      if (condition instanceof Or && !required && (ors++ < MAX_ORS || needsIndex(condition))) {
-        plan(condition, "$or" + ors);
+      if (condition instanceof Or) {
+        ors.add(condition);
       }
     }
+    if (ors.size() > MAX_ORS) {
+      IdentityHashMap<Filter, Integer> ranks = new IdentityHashMap<>();
+      ors.forEach(or -> ranks.put(or, rank(or)));
+      ors.sort(Comparator.comparing(ranks::get));
+    }
+    for (int i = 0; i < Math.min(ors.size(), MAX_ORS) && !required; i++) {
+      plan(ors.get(i), "$or" + (i + 1));
+    }
+  }
+
+  /** A guess at how much its widest branch reads: the lower, the better. */
+  private int rank(Filter or) {
+    if (needsIndex(or)) {
+      return -1;
+    }
+    int widest = 0;
+    for (Filter branch : or.children()) {
+      List<Predicates.Predicate> own = new Predicates(branch, paths.scope().meter()).all();
+      widest = Math.max(widest, own.stream().mapToInt(this::rank).min().orElse(2));
+    }
+    return widest;
+  }
+
+  /** 0 for values of an indexed field, 1 for a range of one, and 2 for any other condition. */
+  private int rank(Predicates.Predicate condition) {
+    boolean indexed =
+        paths.scope().indexes().stream()
+            .anyMatch(index -> IndexField.holding(condition.path(), index.fields()) >= 0);
+    return !indexed ? 2 : condition.intervals().arePoints() ? 0 : 1;
   }
 
   /** Whether a branch has an operator that no other plan can answer. */
@@ -109,10 +144,12 @@ final class OrAccess {
   /** The ways of each branch that give its rows in that order; empty if one has none. */
   private List<List<Access>> branches(Filter or, boolean pushed, SortPattern sort) {
     List<List<Access>> branches = new ArrayList<>();
+    int most = Math.max(MIN_WAYS, MAX_WAYS / Math.max(1, or.children().size()));
     for (Filter branch : or.children()) {
       Predicates own = new Predicates(branch, paths.scope().meter());
       Predicates all = pushed ? new Predicates(own, paths.scope().predicates(), or) : own;
-      List<Access> ways = new ArrayList<>(ways(paths.branch(all, sort, !pushed), own.conditions()));
+      List<Access> ways =
+          new ArrayList<>(ways(paths.branch(all, sort, !pushed), own.conditions(), most));
       ways.removeIf(way -> !way.ordered());
       if (ways.isEmpty()) {
         return List.of();
@@ -123,7 +160,7 @@ final class OrAccess {
   }
 
   /** Only what the branch's own conditions narrow down is worth a scan for that branch. */
-  private List<Access> ways(AccessPaths branch, List<Filter> own) {
+  private List<Access> ways(AccessPaths branch, List<Filter> own, int most) {
     List<Access> ways = branch.required();
     if (!ways.isEmpty()) {
       return ways;
@@ -143,8 +180,7 @@ final class OrAccess {
       IndexChoice choice = access.choice();
       boolean narrows =
           choice.isBounded() && (choice.isBoundedBy(own) || choice.index().isPartial());
-      // further ways would be part of no plan
-      if (narrows && ways.size() < MAX_WAYS && access.isOrdered()) {
+      if (narrows && ways.size() < most && access.isOrdered()) {
         ways.add(access.access());
       }
     }
@@ -174,7 +210,7 @@ final class OrAccess {
   }
 
   private static int scans(PlanNode step) {
-    return step instanceof OrBranchPlanner
+    return step instanceof OrBranch
         ? 1
         : Math.max(1, step.inputs().stream().mapToInt(OrAccess::scans).sum());
   }
@@ -252,7 +288,7 @@ final class OrAccess {
     }
     return rivals.size() == 1
         ? rivals.getFirst().rows()
-        : new OrBranchPlanner(rivals, paths.scope().context());
+        : new OrBranch(rivals, paths.scope().context());
   }
 
   /** The way that reads all branches, each by the best of its ways. */

@@ -9,48 +9,76 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Which plan won the trial for each query shape, so that the next query of that shape needs no
- * trial. An entry is valid until the definition of the collection changes or the plan performs
- * badly. Thread-safe.
+ * What the runs of each query shape have taught. An entry is valid until the definition of its
+ * collection changes. Thread-safe.
  */
 public final class PlanCache {
   /** Enough for some ten thousand query shapes of usual length. */
   private static final int MAX_BYTES = 4 << 20;
 
-  /** The size of an entry without its shape. */
+  /** The size of an entry without its texts. */
   private static final int ENTRY_BYTES = 240;
 
-  private record Key(UUID collection, long version, String shape) {}
+  /**
+   * A shape with the names of its candidates. Other constants may admit other indexes, partial ones
+   * for example, and then have an entry of their own.
+   */
+  record Key(UUID collection, long version, String shape, List<String> candidates) {
+    static Key of(CollectionEntry collection, String shape, List<String> candidates) {
+      return new Key(collection.uuid(), collection.version(), shape, candidates);
+    }
+  }
 
   /**
-   * The result of a trial.
+   * What is known of a shape.
    *
-   * @param name of the winner
-   * @param rivals the names of all candidates
-   * @param works the keys that the winner examined for its first results
-   * @param wins how many later trials it has won in a row
+   * @param plan the place of the last winner among the candidates
+   * @param branches the ways that it takes for the branches of an {@code $or}
+   * @param trials how many runs have begun with a trial
+   * @param usualWaste see {@link ReplanPolicy#usualAfter}
+   * @param works the keys that the winner has examined
    * @param outline the winner as shown by {@code $planCacheStats}
    * @param filtered whether an index filter has restricted the candidates
    */
   public record Entry(
-      String name, List<String> rivals, long works, long wins, Doc outline, boolean filtered) {
-    private int bytes() {
-      return outline.length() + rivals.stream().mapToInt(each -> 48 + each.length()).sum();
-    }
+      int plan,
+      List<String> branches,
+      long trials,
+      long usualWaste,
+      long works,
+      Doc outline,
+      boolean filtered) {
+    private static final Entry NONE = new Entry(0, List.of(), 0, 0, 0, Doc.EMPTY, false);
   }
 
   private final Cache<Key, Entry> choices =
       Caffeine.newBuilder()
           .maximumWeight(MAX_BYTES)
-          .weigher((Key key, Entry entry) -> ENTRY_BYTES + entry.bytes() + 2 * key.shape().length())
+          .weigher(PlanCache::bytes)
           .executor(Runnable::run)
           .build();
 
-  /** The entry for a shape, or null. */
-  public Entry get(CollectionEntry collection, String shape) {
-    return choices.getIfPresent(new Key(collection.uuid(), collection.version(), shape));
+  private static int bytes(Key key, Entry entry) {
+    return ENTRY_BYTES
+        + entry.outline.length()
+        + 2 * key.shape.length()
+        + Stream.concat(key.candidates.stream(), entry.branches.stream())
+            .mapToInt(name -> 48 + name.length())
+            .sum();
+  }
+
+  /** The entry for a key, or null. */
+  Entry get(Key key) {
+    return choices.getIfPresent(key);
+  }
+
+  /** Changes an entry; one that is missing has had no trials. */
+  void update(Key key, UnaryOperator<Entry> change) {
+    choices.asMap().compute(key, (same, old) -> change.apply(old == null ? Entry.NONE : old));
   }
 
   /** The entries for the current definition of a collection: by their shapes. */
@@ -75,9 +103,5 @@ public final class PlanCache {
         .keySet()
         .removeIf(
             key -> key.collection().equals(collection.uuid()) && key.shape().startsWith(start));
-  }
-
-  public void put(CollectionEntry collection, String shape, Entry entry) {
-    choices.put(new Key(collection.uuid(), collection.version(), shape), entry);
   }
 }

@@ -6,30 +6,25 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.ScanContext;
+import io.tapdb.engine.plan.SeriesScan;
+import io.tapdb.engine.plan.Stage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
-/** Chooses among the candidate plans of one query: by the cache, or by a trial. */
+/**
+ * Chooses among the candidate plans of one query: by a {@link PlanTrial} while its shape is being
+ * learnt, and then by the {@link PlanCache}, which it keeps up to date.
+ */
 public final class PlanSelection {
-  /** So many keys that give no result are not worth a new trial. */
-  private static final int NEGLIGIBLE = 32;
-
-  /** The same for each lookup of a join, where they add up. */
-  private static final int NEGLIGIBLE_IN_JOIN = 4;
-
-  /** A cached plan that has won so many new trials in a row may waste what it usually does. */
-  private static final int TRUSTED = 8;
-
   private final PlanCache cache;
-  private final CollectionEntry collection;
-  private final String shape;
+  private final PlanCache.Key key;
   private final List<Candidate> candidates;
-  private final PlanTrial trial;
-  private final boolean sorted;
-  private final boolean judgesWhole;
+  private final QuerySpec spec;
   private final boolean filtered;
-
-  /** The entry with which the query began; null if there is none yet. */
-  private PlanCache.Entry known;
 
   /**
    * Prepares the choice.
@@ -44,125 +39,135 @@ public final class PlanSelection {
       List<Candidate> candidates,
       QuerySpec spec,
       boolean filtered) {
-    this.filtered = filtered;
     this.cache = cache;
-    this.collection = collection;
-    this.shape = shape;
+    this.key =
+        PlanCache.Key.of(collection, shape, candidates.stream().map(Candidate::name).toList());
     this.candidates = candidates;
-    this.sorted = spec.sort() != null;
-    this.judgesWhole = judgesWhole(spec);
-    this.trial = new PlanTrial(candidates, false, judgesWhole);
-    PlanCache.Entry entry = cache.get(collection, shape);
-    // other constants may admit other indexes, partial ones for example: that takes a new trial
-    this.known = entry != null && entry.rivals().equals(names()) ? entry : null;
+    this.spec = spec;
+    this.filtered = filtered;
+  }
+
+  /** Whether there is anything to choose. */
+  public static boolean isNeeded(List<Candidate> candidates) {
+    return candidates.size() > 1 || !OrBranch.in(candidates.getFirst().rows()).isEmpty();
   }
 
   /**
-   * Whether the whole work of a plan matters more than how soon it has its first rows. It does if
-   * all plans sort or all rows are read, but a client that reads in the order of an index may stop
-   * early. Beside a union that hope is too costly: the order then usually takes a whole index with
-   * all its documents.
-   */
-  private boolean judgesWhole(QuerySpec spec) {
-    if (collection.isTimeSeries()) {
-      // its plans cannot count without reading
-      return false;
-    }
-    if (candidates.stream().noneMatch(Candidate::ordered) || spec.readsAllAtOnce()) {
-      return true;
-    }
-    return spec.readsAll() && (!sorted || candidates.stream().anyMatch(Candidate::hasUnion));
-  }
-
-  /**
-   * The plan to run once. It is monitored, and replaced if it turns out badly.
+   * The plan to run once.
    *
    * @param context lends its snapshot for a trial
-   * @param repeated whether the query runs for each row of a join
+   * @param takesOver gets each plan that replaces it while it runs
    */
-  public QueryPlan toRun(ScanContext context, boolean repeated) {
-    Candidate cached = known == null ? null : candidates.get(known.rivals().indexOf(known.name()));
-    if (cached == null || isDoubtfulScan(cached, context)) {
-      Outcome best = remembered(context);
-      Candidate winner = best.candidate();
-      if (!best.isFinal()) {
-        return withReplanning(
-            winner, Math.max(NEGLIGIBLE, best.examined() - best.results()), false);
-      }
-      return winner.ordered() || trial.ordered() == null
-          ? QueryPlan.of(winner)
-          : withReplanning(winner, ReplanningStage.FINAL, false);
-    }
-    long usual = known.wins() < TRUSTED ? 0 : PlanTrial.GROWTH * known.works();
-    return withReplanning(
-        cached, Math.max(repeated ? NEGLIGIBLE_IN_JOIN : NEGLIGIBLE, usual), true);
-  }
-
-  /**
-   * Whether the watch could not tell that a cached scan is wrong for these values. A long one may
-   * waste nothing while it is monitored, and a trusted one never does more than its usual work.
-   */
-  private boolean isDoubtfulScan(Candidate cached, ScanContext context) {
-    return cached.isScan()
-        && !cached.endsEarly()
-        && (context.records() > ReplanningStage.MAX_RETURNED
-            || (known.wins() >= TRUSTED && trial.hasShortRival(context, cached)));
-  }
-
-  private QueryPlan withReplanning(Candidate first, long tolerated, boolean cached) {
-    PlanNode inOrder = new ReplanningStage(first, tolerated, cached, sorted, this);
-    boolean fetches = candidates.stream().anyMatch(Candidate::fetchesLate);
-    return new QueryPlan(first.skipLimit().over(inOrder, fetches), List.of(), List.of(), cached);
-  }
-
-  /** The winner of a new trial, which is cached and not monitored. */
-  public QueryPlan byTrial(ScanContext context) {
-    return QueryPlan.of(remembered(context).candidate());
-  }
-
-  private Outcome remembered(ScanContext context) {
-    Outcome best = trial.begin(context, null).getFirst();
-    known = remember(best.candidate(), best.examined(), 0);
-    return best;
-  }
-
-  /** The winner of a new trial, with its rivals and what each did; it is not cached. */
-  public QueryPlan toExplain(ScanContext context) {
-    List<Outcome> outcomes = new PlanTrial(candidates, true, judgesWhole).predictFinalPlan(context);
-    Candidate winner = outcomes.getFirst().candidate();
-    return new QueryPlan(
-        winner.root(),
-        outcomes.stream().skip(1).map(each -> each.candidate().root()).toList(),
-        outcomes.stream().map(Outcome::stage).toList(),
-        known != null && known.name().equals(winner.name()));
-  }
-
-  private List<String> names() {
-    return candidates.stream().map(Candidate::name).toList();
-  }
-
-  PlanTrial trial() {
-    return trial;
-  }
-
-  /**
-   * Notes the result of a trial of a running query. The plan with which it began wins at most once
-   * by it, and one unusual query does not make that plan's usual work much larger.
-   */
-  void retried(Candidate winner, long works) {
-    if (winner.name().equals(known.name())) {
-      remember(winner, Math.min(works, 2 * known.works() + NEGLIGIBLE), known.wins() + 1);
+  public QueryPlan toRun(ScanContext context, Consumer<Candidate> takesOver) {
+    PlanCache.Entry known = cache.get(key);
+    boolean learning = known == null || ReplanPolicy.isLearning(known.trials());
+    Outcome tried = learning ? PlanTrial.of(context).choose(candidates) : checked(known, context);
+    Candidate first;
+    ReplanPolicy policy;
+    if (tried == null) {
+      first = candidates.get(known.plan());
+      OrBranch.repeatChoices(first.rows(), known.branches().iterator());
+      policy = ReplanPolicy.trusted(candidates.size(), known.usualWaste());
     } else {
-      remember(winner, works, 0);
+      first = tried.candidate();
+      policy = tried.policy(candidates.size());
+      if (learning || first != candidates.get(known.plan())) {
+        remember(first, tried.examined(), 1, usual -> usual);
+      }
     }
+    ReplanningStage.Ending learn =
+        (last, examined, waste) ->
+            remember(
+                last,
+                examined,
+                0,
+                usual -> ReplanPolicy.usualAfter(candidates.size(), usual, waste, learning));
+    return new QueryPlan(watched(first, policy, takesOver, learn), List.of(), List.of(), !learning);
   }
 
-  private PlanCache.Entry remember(Candidate winner, long works, long wins) {
-    Doc outline = outline(winner.rows());
-    PlanCache.Entry entry =
-        new PlanCache.Entry(winner.name(), names(), works, wins, outline, filtered);
-    cache.put(collection, shape, entry);
-    return entry;
+  /** The outcome of the check of a cached scan; null for any other plan, or a short scan. */
+  private Outcome checked(PlanCache.Entry known, ScanContext context) {
+    Candidate cached = candidates.get(known.plan());
+    boolean scansAll = cached.isScan() && !cached.endsEarly(spec.skipLimit().likely());
+    long keys = ReplanPolicy.keysBeforeScan(candidates.size(), known.works());
+    if (keys == 0 || !(scansAll || readsColumns(cached))) {
+      return null;
+    }
+    List<Candidate> rivals = candidates.stream().filter(each -> each != cached).toList();
+    return new PlanTrial(context, false, false).checkScan(cached, rivals, keys);
+  }
+
+  /** A group that reads the columns of a time series needs the scan itself as its input. */
+  private boolean readsColumns(Candidate plan) {
+    return spec.ofSeries() != null && plan.rows() instanceof SeriesScan;
+  }
+
+  /** The plan that a run would have while its shape is being learnt. It is not cached. */
+  public QueryPlan toExplain(ScanContext context) {
+    Outcome best = PlanTrial.of(context).choose(candidates);
+    Candidate winner = best.candidate();
+    List<Candidate> losers = candidates.stream().filter(each -> each != winner).toList();
+    double budget = Math.clamp(best.cost(), PlanTrial.FIRST_BUDGET, PlanTrial.LAST_BUDGET);
+    PlanCache.Entry known = cache.get(key);
+    return new QueryPlan(
+        best.reach() == Outcome.Reach.END ? winner.root() : explained(best),
+        losers.stream().map(Candidate::root).toList(),
+        Stream.concat(Stream.of(winner), losers.stream())
+            .filter(each -> !losers.isEmpty())
+            .map(each -> Attempt.shown(each, budget, context))
+            .toList(),
+        known != null && candidates.get(known.plan()) == winner);
+  }
+
+  private PlanNode explained(Outcome first) {
+    AtomicReference<Candidate> last = new AtomicReference<>(first.candidate());
+    ReplanPolicy policy = first.policy(candidates.size());
+    PlanNode watched = watched(first.candidate(), policy, last::set, (plan, examined, waste) -> {});
+    return new PlanNode() {
+      @Override
+      public String stage() {
+        return last.get().root().stage();
+      }
+
+      @Override
+      public void explain(DocWriter into) {
+        last.get().root().explain(into);
+      }
+
+      @Override
+      public Stage open(ScanContext context) {
+        return watched.open(context);
+      }
+    };
+  }
+
+  private PlanNode watched(
+      Candidate first,
+      ReplanPolicy policy,
+      Consumer<Candidate> takesOver,
+      ReplanningStage.Ending ending) {
+    if (readsColumns(first)) {
+      return first.root();
+    }
+    PlanNode inOrder = new ReplanningStage(candidates, first, policy, spec, takesOver, ending);
+    return first.skipLimit().over(inOrder, candidates.stream().anyMatch(Candidate::fetchesLate));
+  }
+
+  private void remember(Candidate plan, long works, int trials, LongUnaryOperator usualWaste) {
+    int place = candidates.stream().takeWhile(each -> each != plan).toList().size();
+    List<String> branches = OrBranch.addChoices(plan.rows(), new ArrayList<>(0));
+    Doc outline = outline(plan.rows());
+    cache.update(
+        key,
+        old ->
+            new PlanCache.Entry(
+                place,
+                branches,
+                old.trials() + trials,
+                usualWaste.applyAsLong(old.usualWaste()),
+                works,
+                outline,
+                filtered));
   }
 
   /** The step at which a plan begins or branches, without the constants of the query. */

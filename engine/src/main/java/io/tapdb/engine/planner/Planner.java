@@ -42,7 +42,15 @@ public final class Planner {
   /** The heap charged for each interval of the index bounds. */
   static final int INTERVAL_BYTES = 32;
 
+  /**
+   * What the planners of a node share.
+   *
+   * @param special plans for the operators that have their own kinds of indexes
+   */
+  public record Shared(List<SpecialAccess> special, LeadingValues leadingValues) {}
+
   private final CollectionEntry collection;
+  private final LeadingValues leadingValues;
   private final QuerySpec spec;
   private final SortMemory memory;
   private final FindRequest.Options options;
@@ -56,7 +64,6 @@ public final class Planner {
    *
    * @param context will run the plan, and holds its memory
    * @param options whether a collection scan is allowed, and the options about index keys
-   * @param special plans for the operators that have their own kinds of indexes
    * @param allowed null unless an administrator has restricted the query
    */
   public Planner(
@@ -64,8 +71,9 @@ public final class Planner {
       QuerySpec given,
       SortMemory memory,
       FindRequest.Options options,
-      List<SpecialAccess> special,
+      Shared shared,
       AllowedIndexes allowed) {
+    this.leadingValues = shared.leadingValues();
     this.collection = context.collection();
     WorkMeter meter = context.operation().meter();
     this.spec = given.withFilter(NormalForm.of(given.filter(), meter));
@@ -84,7 +92,7 @@ public final class Planner {
             spec,
             new Predicates(spec.filter(), meter),
             allowed == null ? usable : usable.stream().filter(allowed::contains).toList(),
-            special,
+            shared.special(),
             options.sortBytes());
     context.hold(INTERVAL_BYTES * paths.scope().predicates().weight());
   }
@@ -180,19 +188,8 @@ public final class Planner {
     if (byId != null) {
       competitors.replaceAll(each -> each.name().equals(byId.name()) ? byId : each);
     }
-    return distinctScans.isEmpty() ? competitors : List.of(cheapest(distinctScans, competitors));
-  }
-
-  /**
-   * Runs a trial now and returns the winner. A distinct scan skips rows, so it cannot take over
-   * from another plan in mid-query.
-   */
-  private Access cheapest(List<Access> distinctScans, List<Access> competitors) {
-    List<Access> accesses = new ArrayList<>(distinctScans);
-    accesses.addAll(competitors);
-    List<Candidate> tried = accesses.stream().map(this::candidate).toList();
-    return accesses.get(
-        tried.indexOf(new PlanTrial(tried).cheapest(scope().context()).candidate()));
+    competitors.addAll(0, distinctScans);
+    return competitors;
   }
 
   /**
@@ -294,7 +291,7 @@ public final class Planner {
     List<IndexAccess> unbounded = new ArrayList<>(tryUnboundedIndexes ? indexAccesses : List.of());
     unbounded.removeIf(
         indexAccess -> indexAccess.choice().isBounded() || (sorts && indexAccess.isOrdered()));
-    found.addAll(WideAccess.among(unbounded, scope()));
+    found.addAll(WideAccess.among(unbounded, scope(), leadingValues));
     if (!givesOrder && !found.isEmpty() && WideAccess.isWorthLooking(scope())) {
       found.add(byScan(false));
     }

@@ -15,6 +15,7 @@ import io.tapdb.document.filter.Or;
 import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.filter.TypeBracket;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -189,13 +190,20 @@ public final class Predicates {
     }
   }
 
+  /** All conditions, for a caller that cannot take them all: those that list values come first. */
+  List<Predicate> valuesFirst() {
+    List<Predicate> ranked = new ArrayList<>(all);
+    ranked.sort(Comparator.comparing(each -> !each.intervals().arePoints()));
+    return ranked;
+  }
+
   /** A path that every branch bounds is bounded by the union. */
   private void collectShared(Filter or) {
     Map<String, List<Predicate>> shared = new LinkedHashMap<>();
     boolean first = true;
     for (Filter filter : or.children()) {
       Predicates branch = new Predicates(filter, meter);
-      for (Predicate each : first ? branch.all : List.<Predicate>of()) {
+      for (Predicate each : first ? branch.valuesFirst() : List.<Predicate>of()) {
         if (shared.size() < MAX_SHARED_PATHS) {
           shared.putIfAbsent(each.path().text(), new ArrayList<>());
         }

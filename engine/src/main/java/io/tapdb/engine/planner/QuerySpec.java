@@ -153,11 +153,6 @@ public record QuerySpec(
     return skipLimit.limit() == 0 && consumer.reading() != Reading.UP_TO_LIMIT;
   }
 
-  /** Whether all matching documents are read before the client gets a result. */
-  boolean readsAllAtOnce() {
-    return skipLimit.limit() == 0 && consumer.reading() == Reading.AT_ONCE;
-  }
-
   /** Whether no other field than this one is used afterwards. */
   boolean needsOnly(FieldPath path) {
     return needsNoFields() || needed.paths().equals(Set.of(path.text()));

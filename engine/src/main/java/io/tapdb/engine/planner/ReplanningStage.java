@@ -3,36 +3,42 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.RecordIdSet;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.plan.Stage;
+import io.tapdb.engine.planner.CostModel.Work;
+import io.tapdb.engine.planner.ReplanPolicy.Action;
+import io.tapdb.engine.planner.ReplanPolicy.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Runs the chosen plan of a query, and switches to a better candidate in mid-query if it performs
- * badly. A plan that was cached for a query shape can be poor for other values.
- *
- * <p>The stage measures <em>waste</em>: keys that yield no result, and documents that another
- * candidate would not fetch. When that passes a limit, a {@link PlanTrial} runs with this query's
- * values. A new winner starts from the beginning and skips the records already returned. The stage
- * is opened only once.
+ * Runs the chosen plan of a query, and tries its rivals when the {@link ReplanPolicy} says so. A
+ * rival that wins starts from the beginning, and skips the records that have been returned. The
+ * stage is opened only once.
  */
 final class ReplanningStage implements PlanNode {
   /** Replanning ends after this many results: tracking their ids costs more than it can save. */
-  static final int MAX_RETURNED = 100_000;
+  private static final int MAX_RETURNED = 100_000;
 
   /** A sorted query pins its snapshot for this many keys, as it cannot replan in a newer one. */
   private static final int MAX_IN_ONE_SNAPSHOT = 1_000_000;
 
-  /** The waste limit of a plan that completed this query in a trial. It is never replanned. */
-  static final long FINAL = Long.MAX_VALUE;
+  /** Learns from a run that was not left to the cache. */
+  interface Ending {
+    void ended(Candidate last, long examined, long waste);
+  }
 
-  private final PlanSelection selection;
-  private final PlanTrial trial;
-  private final boolean sorted;
+  private final List<Candidate> candidates;
+  private final QuerySpec spec;
+  private final Consumer<Candidate> takesOver;
+  private final Ending ending;
+  private ReplanPolicy policy;
   private Candidate current;
 
   /** The current plan without its sort; {@link #inOrder} includes the sort. */
@@ -40,27 +46,21 @@ final class ReplanningStage implements PlanNode {
 
   private PlanNode inOrder;
 
-  /** The waste that triggers the next trial. */
-  private long wasteLimit;
-
-  /** Whether no trial has seen the values of this query yet. */
-  private boolean untried;
-
-  /**
-   * Wraps a plan.
-   *
-   * @param sorted whether the query asks for an order
-   */
   ReplanningStage(
-      Candidate first, long wasteLimit, boolean untried, boolean sorted, PlanSelection selection) {
+      List<Candidate> candidates,
+      Candidate first,
+      ReplanPolicy policy,
+      QuerySpec spec,
+      Consumer<Candidate> takesOver,
+      Ending ending) {
+    this.candidates = candidates;
     this.current = first;
     this.rows = first.guardedRows();
     this.inOrder = first.inOrder(rows);
-    this.wasteLimit = wasteLimit;
-    this.untried = untried;
-    this.sorted = sorted;
-    this.selection = selection;
-    this.trial = selection.trial();
+    this.policy = policy;
+    this.spec = spec;
+    this.takesOver = takesOver;
+    this.ending = ending;
   }
 
   @Override
@@ -81,11 +81,14 @@ final class ReplanningStage implements PlanNode {
   private final class Running extends Stage {
     private final ScanContext context;
     private final RecordIdSet returned;
-    private boolean monitoring = wasteLimit != FINAL;
-    private int snapshot;
+    private final boolean sorted = spec.sort() != null;
 
-    /** Whether the current plan came from an undecided trial. It is cached only if it completes. */
-    private boolean isGuess;
+    /** Where one row for each value is enough, a row too many does no harm. */
+    private final boolean mayRepeat = spec.onePerValue() != null;
+
+    private boolean watching = true;
+    private boolean isClosed;
+    private int snapshot;
 
     /** The context's count of examined rows when the current plan began. */
     private long examinedBefore;
@@ -99,104 +102,70 @@ final class ReplanningStage implements PlanNode {
       super(ReplanningStage.this, new ArrayList<>(List.of(inOrder.open(context))));
       this.context = context;
       this.returned = new RecordIdSet(memory(context));
-      this.examinedBefore = context.examined();
-      if (monitoring) {
-        context.after(wasteLimit, this::checkWaste);
+      beginWatch();
+    }
+
+    private void beginWatch() {
+      examinedBefore = context.examined();
+      watching &= policy.state() != State.PROVEN;
+      if (watching) {
+        context.after(policy.keysUntilLook(0, 0), this::look);
       }
     }
 
-    private void checkWaste() {
+    private long examined() {
+      return context.examined() - examinedBefore;
+    }
+
+    private long waste() {
+      long needed = mayRepeat ? 0 : spec.skipLimit().likely().wanted();
+      return CostModel.waste(examined(), input().returnedBy(rows), needed);
+    }
+
+    /** The cost of the current plan so far, with the documents that a later step has fetched. */
+    private double spent() {
+      Stage plan = input();
+      long toFetch = current.fetchesLate() ? stats.advanced : 0;
+      return CostModel.of(
+          new Work(plan.keysExamined(), plan.docsExamined(), plan.returnedBy(rows), toFetch),
+          !current.ordered(),
+          spec.skipLimit());
+    }
+
+    private void look() {
       // in another snapshot, a rival may have rows that belong before those returned
-      if (!monitoring || (sorted && stats.advanced > 0 && snapshot != context.number())) {
-        return;
-      }
+      watching &= !(sorted && stats.advanced > 0 && snapshot != context.number());
       // the index of a rival may be gone
-      if (!context.isAsPlanned()) {
-        monitoring = false;
+      watching = watching && context.isAsPlanned();
+      if (!watching) {
         return;
       }
-      long spent = context.examined() - examinedBefore;
-      long found = input().returnedBy(rows);
-      long waste = spent - trial.unavoidableWork(current, found, input().docsExamined());
-      // a trial gets a multiple of what was spent, and a scan needs one step more than its records
-      long enoughForScan = context.records() / PlanTrial.GROWTH + 1;
-      // without any waste, keys and documents can still be twice the work of a scan
-      boolean isWide = untried && trial.hasScanAsRival(current) && spent >= enoughForScan;
-      if (waste <= wasteLimit && !isWide) {
-        // check rarely if the plan has stopped wasting, and soon if it is near the limit
-        long atLeast = Math.min(wasteLimit / 2, spent / 16);
-        context.after(Math.max(wasteLimit - waste, atLeast), this::checkWaste);
-        return;
-      }
-      long hopeless = trial.hasOnlyScanAsRival(current) ? enoughForScan : 0;
-      if (spent < hopeless) {
-        context.after(hopeless - spent, this::checkWaste);
-        return;
-      }
-      replan(spent, waste, untried && found < trial.firstBatch(current));
-    }
-
-    /**
-     * Runs a trial, and switches plans if another candidate wins.
-     *
-     * @param begins whether to run an initial trial, as for a query without a cached plan
-     */
-    private void replan(long spent, long waste, boolean begins) {
-      Outcome best =
-          begins
-              ? trial.begin(context, current).getFirst()
-              : trial.challenge(context, current, spent, input().docsExamined(), stats.advanced);
-      // a guess may never get past the returned rows, for which the snapshot would be kept
-      boolean mayGuess = begins && !(sorted && stats.advanced > 0);
-      boolean wins = best.isDecided() || (mayGuess && best.candidate().endsEarly());
-      boolean fits = wins && (stats.advanced == 0 || best.candidate().hasRecordIds());
-      Candidate winner = fits ? best.candidate() : current;
-      boolean stays = winner == current && !(fits && OrBranchPlanner.anyReplacedIn(current.rows()));
-      isGuess = !best.isDecided() && (isGuess || winner != current);
-      if (!isGuess) {
-        selection.retried(winner, best.examined());
-      }
-      untried = false;
-      monitoring = !best.isFinal();
-      if (begins && !best.isDecided()) {
-        // no shorter trial can decide more
-        wasteLimit = Math.max(wasteLimit, best.examined());
-      }
-      scheduleCheck(winner, spent, waste, stays ? null : best);
-      if (!stays) {
-        current = winner;
+      long waste = waste();
+      ReplanPolicy.Look look = policy.at(waste);
+      policy = look.next();
+      Optional<Outcome> better =
+          look.action() == Action.NOTHING ? Optional.empty() : tryRivals(look);
+      if (better.isPresent()) {
+        current = better.get().candidate();
+        policy = better.get().policy(candidates.size());
         throw new OutOfWork();
       }
+      context.after(policy.keysUntilLook(waste, examined()), this::look);
     }
 
-    /**
-     * Raises the waste limit and schedules the next check.
-     *
-     * @param change the outcome of a winner that restarts the query; null if the plan continues
-     */
-    private void scheduleCheck(Candidate winner, long spent, long waste, Outcome change) {
-      boolean isLong = spent >= PlanTrial.LAST_BUDGET;
-      wasteLimit = Math.max(wasteLimit, isLong ? waste + waste / 2 : PlanTrial.GROWTH * waste);
-      long wasted = change == null ? waste : 0;
-      long atLeast = 0;
-      if (winner.hopesToEndEarly()) {
-        long further = untilNextCheck(winner, change == null ? spent : change.examined());
-        wasteLimit = Math.min(wasteLimit, wasted + further);
-      } else if (isLong && change == null) {
-        atLeast = PlanTrial.untilNextChallenge(spent);
-      }
-      context.after(Math.max(wasteLimit - wasted, atLeast), this::checkWaste);
-    }
-
-    /**
-     * The keys until the next check of a plan that relies on a later stage to stop early. Only a
-     * candidate that costs less than the work so far can replace it, so the check is due when that
-     * work has grown, or has reached the cost of a collection scan.
-     */
-    private long untilNextCheck(Candidate plan, long spent) {
-      long untilScan = trial.hasScanAsRival(plan) ? context.records() - spent : 0;
-      long further = PlanTrial.untilNextChallenge(spent);
-      return untilScan > 0 ? Math.min(further, untilScan) : further;
+    /** A plan is its own rival if one of its branches has found a better way. */
+    private Optional<Outcome> tryRivals(ReplanPolicy.Look look) {
+      boolean thorough = look.action() == Action.CHALLENGE;
+      boolean expectsLimit = thorough && stats.advanced < spec.skipLimit().likely().wanted();
+      PlanTrial trial = new PlanTrial(context, expectsLimit, thorough);
+      double budget = CostModel.ofKeys((double) look.keys(), spent(), examined());
+      trial.compareBranches(current, budget);
+      return trial.challenge(
+          candidates.stream()
+              .filter(each -> each != current || OrBranch.anyReplacedIn(each.rows()))
+              .filter(each -> stats.advanced == 0 || each.hasRecordIds())
+              .toList(),
+          budget);
     }
 
     @Override
@@ -204,14 +173,10 @@ final class ReplanningStage implements PlanNode {
       while (true) {
         try {
           boolean found = input().next(row);
-          if (found && monitoring) {
+          if (found && watching) {
             remember(row);
           }
-          if (isGuess && (!found || stats.advanced + 1 >= current.skipLimit().likely().wanted())) {
-            isGuess = false;
-            selection.retried(current, context.examined() - examinedBefore);
-          }
-          boolean needsSnapshot = monitoring && sorted && found && snapshot == context.number();
+          boolean needsSnapshot = watching && sorted && found && snapshot == context.number();
           context.keepSnapshotUntil(needsSnapshot ? MAX_IN_ONE_SNAPSHOT : 0);
           return found;
         } catch (OutOfWork stopped) {
@@ -228,20 +193,22 @@ final class ReplanningStage implements PlanNode {
     private void takeOrderedPlan(TapdbException failed) {
       if (failed.code() != ErrorCode.QUERY_EXCEEDED_MEMORY_LIMIT_NO_DISK_USE_ALLOWED
           || current.ordered()
-          || trial.ordered() == null
           || stats.advanced > 0
           || !context.isAsPlanned()) {
         throw failed;
       }
-      current = trial.ordered();
-      monitoring = false;
+      current =
+          candidates.stream().filter(Candidate::ordered).findFirst().orElseThrow(() -> failed);
+      policy = ReplanPolicy.proven(candidates.size());
       changePlan();
     }
 
     private void remember(Row row) {
       snapshot = stats.advanced == 0 ? context.number() : snapshot;
-      monitoring = row.recordId != 0 && stats.advanced < MAX_RETURNED;
-      returned.add(row.recordId);
+      if (!mayRepeat) {
+        watching = row.recordId != 0 && stats.advanced < MAX_RETURNED;
+        returned.add(row.recordId);
+      }
     }
 
     /** As in MongoDB, a plan that is given up within its first batch counts as part of a trial. */
@@ -254,12 +221,19 @@ final class ReplanningStage implements PlanNode {
       earlierDocuments = 0;
       input().close();
       context.endWatch();
-      examinedBefore = context.examined();
       // until the new plan is past the returned rows, no row may appear that belongs before them
       context.keepSnapshotUntil(sorted && stats.advanced > 0 ? Long.MAX_VALUE : 0);
       rows = current.guardedRows();
-      inOrder = current.inOrder(stats.advanced == 0 ? rows : new NotReturned(rows, returned));
+      boolean isNew = stats.advanced == 0 || mayRepeat;
+      inOrder = current.inOrder(isNew ? rows : new NotReturned(rows, returned));
       inputs().set(0, inOrder.open(context));
+      takesOver.accept(current);
+      beginWatch();
+    }
+
+    @Override
+    public void describe(DocWriter into) {
+      input().describe(into);
     }
 
     @Override
@@ -267,6 +241,15 @@ final class ReplanningStage implements PlanNode {
       earlierKeys = input().keysExamined();
       earlierDocuments = input().docsExamined();
       super.detach();
+    }
+
+    @Override
+    public void close() {
+      super.close();
+      if (!isClosed && policy.state() != State.TRUSTED) {
+        ending.ended(current, examined(), waste());
+      }
+      isClosed = true;
     }
   }
 

@@ -38,7 +38,7 @@ record WildcardChoices(IndexEntry index, WildcardKeys keys, PlanningScope scope)
   List<IndexChoice> all() {
     List<IndexChoice> choices = new ArrayList<>();
     Set<String> tried = new HashSet<>();
-    for (Predicates.Predicate predicate : scope.predicates().all()) {
+    for (Predicates.Predicate predicate : scope.predicates().valuesFirst()) {
       FieldPath path = predicate.path();
       if (choices.size() >= scope.maxChoices()) {
         break;

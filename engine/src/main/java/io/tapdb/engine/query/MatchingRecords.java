@@ -49,6 +49,9 @@ final class MatchingRecords {
     context.operation(setting.operation());
     try (context) {
       PlanNode plan = setting.queries().plans().toRun(query(setting, filter), context).root();
+      while (plan.inputs().size() == 1) {
+        plan = plan.inputs().getFirst();
+      }
       return !(plan instanceof CollectionScan);
     }
   }

@@ -128,7 +128,7 @@ public final class Queries {
     try (ScanContext context = ScanContext.borrowed(view, collection)) {
       context.operation(operation);
       QueryPlan plan =
-          plans.choose(collection.isTimeSeries() ? query.withRecordIds() : query, context, null);
+          plans.choose(collection.isTimeSeries() ? query.withRecordIds() : query, context);
       Found found = first(query, plan, context);
       // not before: an attempt that needs the disk begins again on a worker
       plans.uses().add(collection, plan.root(), query);

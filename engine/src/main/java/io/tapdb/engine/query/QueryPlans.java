@@ -7,10 +7,12 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.sort.Spill;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.join.JoinTables;
+import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.plan.SortMemory;
 import io.tapdb.engine.planner.AllowedIndexes;
 import io.tapdb.engine.planner.Candidate;
+import io.tapdb.engine.planner.LeadingValues;
 import io.tapdb.engine.planner.PlanCache;
 import io.tapdb.engine.planner.PlanSelection;
 import io.tapdb.engine.planner.Planner;
@@ -20,6 +22,7 @@ import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.search.GeoAccess;
 import io.tapdb.engine.search.TextAccess;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +37,7 @@ public final class QueryPlans {
   private static final int SCANNED_IN_VAIN = 10_000;
 
   private final PlanCache cache = new PlanCache();
+  private final Planner.Shared shared = new Planner.Shared(SPECIAL, new LeadingValues());
   private final IndexFilters filters = new IndexFilters();
   private final IndexUses uses = new IndexUses();
   private final long since;
@@ -55,28 +59,32 @@ public final class QueryPlans {
    * @param joins may have a better plan; null if the query is no part of a join
    */
   QueryPlan toRun(ParsedQuery query, ScanContext context, JoinTables joins) {
-    QueryPlan plan = choose(query, context, joins);
-    CollectionEntry collection = context.collection();
-    context.operation().countOnce(() -> uses.add(collection, plan.root(), query));
+    QueryPlan plan = choose(query, context, joins, next -> count(next.root(), query, context));
+    count(plan.root(), query, context);
     return plan;
   }
 
-  /** The same without counting its indexes as used. */
-  QueryPlan choose(ParsedQuery query, ScanContext context, JoinTables joins) {
+  private void count(PlanNode plan, ParsedQuery query, ScanContext context) {
+    context.operation().countOnce(() -> uses.add(context.collection(), plan, query));
+  }
+
+  /** The plan for a query whose caller counts the indexes once it has run. */
+  QueryPlan choose(ParsedQuery query, ScanContext context) {
+    return choose(query, context, null, next -> {});
+  }
+
+  private QueryPlan choose(
+      ParsedQuery query, ScanContext context, JoinTables joins, Consumer<Candidate> takesOver) {
     Planner planner = planner(query, context);
     List<Candidate> candidates = planner.candidates(joins != null);
     Candidate first = candidates.getFirst();
     // a hash table is made of documents
     Candidate hashed =
         joins == null || first.isCovered() ? null : joins.plan(planner, first.isScan(), context);
-    if (hashed != null || candidates.size() == 1) {
+    if (hashed != null || !PlanSelection.isNeeded(candidates)) {
       return QueryPlan.of(hashed == null ? first : hashed);
     }
-    PlanSelection selection = selection(query, context, candidates);
-    // a group that reads columns needs the scan itself, not a cached plan that may be replaced
-    return query.spec().ofSeries() == null
-        ? selection.toRun(context, joins != null)
-        : selection.byTrial(context);
+    return selection(query, context, candidates).toRun(context, takesOver);
   }
 
   /** The beginning of a pipeline as it suits the context's collection, which need not exist. */
@@ -119,9 +127,9 @@ public final class QueryPlans {
     }
     List<Candidate> candidates = planner(query, context).candidates(false);
     QueryPlan plan =
-        candidates.size() == 1
-            ? QueryPlan.of(candidates.getFirst())
-            : selection(query, context, candidates).toExplain(context);
+        PlanSelection.isNeeded(candidates)
+            ? selection(query, context, candidates).toExplain(context)
+            : QueryPlan.of(candidates.getFirst());
     return plan.withFiltered(filters.isFiltered(query, context.collection()));
   }
 
@@ -136,7 +144,7 @@ public final class QueryPlans {
 
   private Planner planner(ParsedQuery query, ScanContext context, AllowedIndexes allowed) {
     FindRequest request = query.request();
-    return new Planner(context, query.spec(), memory(request), request.options(), SPECIAL, allowed);
+    return new Planner(context, query.spec(), memory(request), request.options(), shared, allowed);
   }
 
   private PlanSelection selection(
@@ -191,6 +199,7 @@ public final class QueryPlans {
    */
   public void clearPlanCache(CollectionEntry collection, ParsedQuery like) {
     cache.forget(collection, like == null ? "" : like.visibleShape());
+    shared.leadingValues().forget(collection);
   }
 
   public IndexFilters indexFilters() {

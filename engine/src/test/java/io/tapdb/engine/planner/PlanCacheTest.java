@@ -9,6 +9,7 @@ import io.tapdb.engine.HeapHeld;
 import io.tapdb.engine.catalog.CollectionEntry;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -17,8 +18,12 @@ class PlanCacheTest {
   private static final CollectionEntry COLLECTION =
       new CollectionEntry(new Namespace("test", "c"), new UUID(1, 2), 80, Doc.EMPTY, List.of(), 1);
 
-  private static PlanCache.Entry entry(String winner) {
-    return new PlanCache.Entry(winner, List.of(winner, "b_1"), 10, 0, Doc.EMPTY, false);
+  private static PlanCache.Key key(String shape) {
+    return PlanCache.Key.of(COLLECTION, shape, List.of("a_1", "b_1"));
+  }
+
+  private static UnaryOperator<PlanCache.Entry> entry(long works) {
+    return old -> new PlanCache.Entry(0, List.of(), old.trials() + 1, 0, works, Doc.EMPTY, false);
   }
 
   @Test
@@ -28,7 +33,7 @@ class PlanCacheTest {
             () -> {
               PlanCache cache = new PlanCache();
               for (int i = 0; i < 3000; i++) {
-                cache.put(COLLECTION, "and(eq(a))".repeat(1000) + i, entry("a_1"));
+                cache.update(key("and(eq(a))".repeat(1000) + i), entry(i));
               }
               return cache;
             });
@@ -40,10 +45,10 @@ class PlanCacheTest {
   void aChoiceIsKeptForItsShape() {
     PlanCache cache = new PlanCache();
     for (int i = 0; i < 5000; i++) {
-      cache.put(COLLECTION, "eq(a" + i + ")", entry("a_" + i));
+      cache.update(key("eq(a" + i + ")"), entry(i));
     }
 
-    assertThat(cache.get(COLLECTION, "eq(a4999)").name()).isEqualTo("a_4999");
-    assertThat(cache.get(COLLECTION, "eq(b)")).isNull();
+    assertThat(cache.get(key("eq(a4999)")).works()).isEqualTo(4999);
+    assertThat(cache.get(key("eq(b)"))).isNull();
   }
 }

@@ -273,7 +273,7 @@ class PlansTest {
     Doc trials = explained.get("executionStats").doc().get("allPlansExecution").doc();
     assertThat(trials.size()).isEqualTo(2);
     assertThat(trials.get("0").doc().get("totalKeysExamined").int32()).isEqualTo(3);
-    assertThat(trials.get("1").doc().get("totalKeysExamined").int32()).isEqualTo(250);
+    assertThat(trials.get("1").doc().get("totalKeysExamined").int32()).isBetween(16, 20);
     assertThat(explained.toString()).contains("\"[0, inf.0]\"", "\"[-inf.0, 3)\"");
   }
 

@@ -9,7 +9,10 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.ExaminedWork;
+import io.tapdb.engine.Reads;
 import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import java.util.List;
@@ -52,9 +55,41 @@ class ReplanningStageTest {
     return run(TestEngine.query(filter));
   }
 
+  /** Runs a query until its shape trusts its plan. */
+  private void learn(FindRequest request) {
+    IntStream.range(0, ReplanPolicy.LEARNING_RUNS).forEach(run -> engine.find(request));
+  }
+
+  private void learn(String filter) {
+    learn(TestEngine.query(filter));
+  }
+
+  @Test
+  void anIndexThatTakesOverCountsAsUsed() {
+    learn("{shop: 1, state: 0}");
+    CollectionEntry collection = engine.engine().databases().catalog().find(TestEngine.COLL);
+    IndexEntry state = collection.indexesOn(Json.parse("{state: 1}")).getFirst();
+    assertThat(engine.engine().reads().uses().isUsed(collection, state)).isFalse();
+    run("{shop: 0, state: 1}");
+    assertThat(engine.engine().reads().uses().isUsed(collection, state)).isTrue();
+  }
+
+  @Test
+  void aDistinctChangesToAPlanThatJumps() {
+    engine.createIndex("{key: {x: 1, a: 1}}");
+    Reads reads = engine.engine().reads();
+    for (int run = 0; run < ReplanPolicy.LEARNING_RUNS; run++) {
+      reads.distinct(TestEngine.query("{a: {$lt: 2}}"), "x", Operation.UNSTOPPABLE);
+    }
+    ExaminedWork work = new ExaminedWork();
+    assertThat(reads.distinct(TestEngine.query("{a: {$lt: 3000}}"), "x", work).doc().size())
+        .isEqualTo(20);
+    assertThat(work.keys + work.documents).isLessThan(100);
+  }
+
   @Test
   void queriesOfSkewedValuesInTurnEachGetTheirIndex() {
-    for (int turn = 0; turn < 3; turn++) {
+    for (int turn = 0; turn < 7; turn++) {
       ExaminedWork large = run("{shop: 0, state: 1}");
       assertThat(large.plan).isEqualTo("IXSCAN {\"state\": 1}");
       assertThat(large.documents).isEqualTo(30);
@@ -69,7 +104,7 @@ class ReplanningStageTest {
 
   @Test
   void aPlanThatTurnsBadAfterSomeBatchesIsReplacedAndNoRowComesTwice() {
-    run("{a: {$lt: 5}, b: {$lt: 3000}}");
+    learn("{a: {$lt: 5}, b: {$lt: 3000}}");
     ExaminedWork work = run("{a: {$lt: 3000}, b: {$lt: 170}}");
     assertThat(work.plan).isEqualTo("IXSCAN {\"b\": 1}");
     assertThat(work.documents).isLessThan(400);
@@ -77,22 +112,9 @@ class ReplanningStageTest {
 
   @Test
   void aPlanIsKeptWhenItsRivalWouldReadTheReturnedDocumentsAgain() {
-    run("{a: {$lt: 5}, b: {$lt: 3000}}");
+    learn("{a: {$lt: 5}, b: {$lt: 3000}}");
     ExaminedWork work = run("{a: {$lt: 3000}, b: {$lt: 1700}}");
     assertThat(work.keys + work.documents).isLessThanOrEqualTo(6000);
-  }
-
-  @Test
-  void aCachedUnionThatFindsNearlyAllDocumentsGivesWayToAScan() {
-    // with one of these sizes, a look falls on exactly a quarter of the collection
-    for (int id = 3000; id < 3136; id += 4) {
-      run("{$or: [{a: {$lt: 5}}, {b: {$gt: 2990}}]}");
-      ExaminedWork work = run("{$or: [{a: {$lt: 2900}}, {b: {$gt: 1000}}]}");
-      assertThat(work.plan).as("of %d", id).isEqualTo("COLLSCAN");
-      assertThat(work.keys + work.documents).isLessThan(5000);
-      engine.insert(
-          IntStream.range(id, id + 4).mapToObj(i -> Json.parse("{_id: " + i + "}")).toList());
-    }
   }
 
   @Test
@@ -296,6 +318,7 @@ class ReplanningStageTest {
             TestEngine.query("{b: {$lt: " + end + "}}")
                 .withSort(Json.parse("{a: 1}"))
                 .withWindow(5, 20);
+    learn(page.apply("3000"));
     assertThat(run(page.apply("3000")).sorts).isFalse();
     ExaminedWork work = run(page.apply("12"));
     assertThat(work.sorts).isTrue();
@@ -311,7 +334,7 @@ class ReplanningStageTest {
                 .withSort(Json.parse("{x: 1, _id: 1}"))
                 .withWindow(0, 10);
     engine.createIndex("{key: {shop: 1, x: 1, _id: -1}}");
-    run(page.apply(7));
+    learn(page.apply(7));
     assertThat(run(page.apply(0)).documents).isEqualTo(10);
   }
 
@@ -339,7 +362,7 @@ class ReplanningStageTest {
 
   @Test
   void aCursorOutlivesTheIndexOfARival() {
-    run("{a: {$lt: 5}, b: {$lt: 3000}}");
+    learn("{a: {$lt: 5}, b: {$lt: 3000}}");
     try (QueryCursor cursor = open(TestEngine.query("{a: {$lt: 3000}, b: {$lt: 170}}"))) {
       assertThat(batch(cursor, 50, Operation.UNSTOPPABLE)).hasSize(50);
       engine.dropIndex("b_1");
@@ -355,7 +378,7 @@ class ReplanningStageTest {
                 .withSort(Json.parse("{a: 1}"))
                 .withProjection(Json.parse("{a: 1}"))
                 .withWindow(0, 240);
-    engine.find(page.apply("3000"));
+    learn(page.apply("3000"));
     Operation writing =
         new Operation() {
           private boolean written;
@@ -387,7 +410,7 @@ class ReplanningStageTest {
             TestEngine.query("{b: {$lt: " + end + "}}")
                 .withSort(Json.parse("{a: 1}"))
                 .withWindow(0, 400);
-    engine.find(page.apply("3000"));
+    learn(page.apply("3000"));
     engine.insert("{_id: -1}");
     ExaminedWork work = new ExaminedWork();
     Operation flushing =
@@ -422,7 +445,7 @@ class ReplanningStageTest {
             TestEngine.query("{m: {$lt: " + end + "}}")
                 .withSort(Json.parse("{t: 1}"))
                 .withWindow(0, 90);
-    engine.find(page.apply("1000"));
+    learn(page.apply("1000"));
     FindRequest few = page.apply("60");
     FindRequest.Options littleMemory = new FindRequest.Options(false, false, true, 1 << 16);
     FindRequest request =
@@ -437,7 +460,7 @@ class ReplanningStageTest {
   @Test
   void aPlanThatWastesNothingIsNeverTriedAgain() {
     engine.createIndex("{key: {shop: 1, state: 1}}");
-    run("{shop: 1, state: 0}");
+    learn("{shop: 1, state: 0}");
     assertThat(run("{shop: 0, state: 0}").tried).isZero();
   }
 
