@@ -30,6 +30,7 @@ public final class CountedStatements {
   private long workingBefore;
   private long keysBefore;
   private long documentsBefore;
+  private long planningBefore;
 
   CountedStatements(QueryStats stats, RunningOperation request, List<Doc> statements) {
     this.stats = stats;
@@ -84,10 +85,12 @@ public final class CountedStatements {
     done.workingNanos = working - workingBefore;
     done.keys -= keysBefore;
     done.documents -= documentsBefore;
+    done.planning -= planningBefore;
     nanosBefore = nanos;
     workingBefore = working;
     keysBefore += done.keys;
     documentsBefore += done.documents;
+    planningBefore += done.planning;
     done.markAsWrite();
     return done;
   }

@@ -17,6 +17,7 @@ final class Execution {
   long returned;
   long keys;
   long documents;
+  long planning;
   boolean sorted;
   boolean triedPlans;
   boolean cachedPlan;
@@ -47,9 +48,10 @@ final class Execution {
     returned = request.returned();
     keys = request.keysExamined();
     documents = request.documentsExamined();
+    planning = request.triedWork();
     sorted = request.hasSorted();
     cachedPlan = request.hasCachedPlan();
-    triedPlans = !cachedPlan && request.triedWork() > 0;
+    triedPlans = !cachedPlan && planning > 0;
     List<CostlySearch> costly = request.takeSearches();
     // a store into this old object would cost a barrier of the collector
     if (!costly.isEmpty() || !searches.isEmpty()) {
@@ -77,6 +79,7 @@ final class Execution {
     returned += batch.returned;
     keys += batch.keys;
     documents += batch.documents;
+    planning += batch.planning;
     sorted |= batch.sorted;
     endNanos = batch.endNanos;
     batch.searches.forEach(search -> searches = search.addedTo(searches));

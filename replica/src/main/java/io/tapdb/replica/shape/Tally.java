@@ -23,12 +23,13 @@ public final class Tally {
     KEYS(3, "keysExamined"),
     DOCUMENTS(4, "docsExamined"),
     WORKING_MILLIS(5, "workingTimeMillis"),
-    MATCHED(6, "nMatched"),
-    UPSERTED(7, "nUpserted"),
-    MODIFIED(8, "nModified"),
-    DELETED(9, "nDeleted"),
-    INSERTED(10, "nInserted"),
-    STATEMENTS(11, "nUpdateOps");
+    PLANNING(6, "planningExamined"),
+    MATCHED(7, "nMatched"),
+    UPSERTED(8, "nUpserted"),
+    MODIFIED(9, "nModified"),
+    DELETED(10, "nDeleted"),
+    INSERTED(11, "nInserted"),
+    STATEMENTS(12, "nUpdateOps");
 
     private final int at;
     private final String field;
@@ -59,8 +60,8 @@ public final class Tally {
   private static final int SQUARES = 3;
   private static final int WIDTH = 4;
 
-  private static final List<Metric> OF_ALL = List.of(Metric.values()).subList(0, 6);
-  private static final List<Metric> OF_WRITES = List.of(Metric.values()).subList(6, 12);
+  private static final List<Metric> OF_ALL = List.of(Metric.values()).subList(0, 7);
+  private static final List<Metric> OF_WRITES = List.of(Metric.values()).subList(7, 13);
 
   /** Unused slots at the end, which keep the tallies of two threads off one cache line. */
   private static final int PADDING = 8;
@@ -110,6 +111,7 @@ public final class Tally {
     add(Metric.KEYS, done.keys);
     add(Metric.DOCUMENTS, done.documents);
     add(Metric.WORKING_MILLIS, done.workingNanos / NANOS_PER_MILLI);
+    add(Metric.PLANNING, done.planning);
     if (writes) {
       add(Metric.MATCHED, done.matched);
       add(Metric.UPSERTED, done.upserted);
