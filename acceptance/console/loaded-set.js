@@ -23,6 +23,7 @@ export class LoadedSet {
     const settings = parameters({
       clusterReplicationSlaveNum: 1,
       enableTestCommands: 1,
+      indexAdviceWatchSeconds: 0,
       transactionLifetimeLimitSeconds: 3600,
     });
     this.members = members.map(() => new TestNode("--replSet", "rs0", "--auth", "--keyFile", key, ...settings));

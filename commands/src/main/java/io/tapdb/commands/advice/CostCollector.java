@@ -12,6 +12,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.shape.QueryStats;
 import io.tapdb.replica.shape.ShapeKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +60,11 @@ public final class CostCollector {
         ids(collections, reads.uses()::isHinted),
         stats.isComplete(),
         !reads.uses().isFull());
+  }
+
+  /** For how long the uses of an index have to be counted before it may be called spare. */
+  Duration watchTime() {
+    return Duration.ofSeconds(stats.watchSeconds());
   }
 
   private static Set<Long> ids(

@@ -53,11 +53,11 @@ public final class IndexAdviceCommand extends Command {
           ErrorCode.BAD_VALUE, "'limit' must be from 1 to " + MAX_LIMIT + ", not " + limit);
     }
     Scope scope = Scope.of(arguments);
-    SetAdvice advice = new SetAdvice(data, clock, invocation, scope, (int) limit);
+    SetAdvice advice = new SetAdvice(data, clock, costs, invocation, scope, (int) limit);
     members.askAll(
         invocation,
         scope.write(new DocWriter().put("_queryCosts", 1)).build(),
         TIMEOUT_MILLIS,
-        answers -> invocation.reply(advice.of(members.localHost(), costs, answers)));
+        answers -> invocation.reply(advice.of(members.localHost(), answers)));
   }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /**
  * What the executions of one shape have cost, from whichever clients.
  *
+ * @param hinted whether an execution has had a hint
  * @param searches they have values, so they go to other members only
  */
 record ShapeCost(
@@ -27,6 +28,7 @@ record ShapeCost(
     long documents,
     long returned,
     long latestMillis,
+    boolean hinted,
     List<CostlySearch> searches) {
 
   /** The most work comes first, and then the most time. */
@@ -46,6 +48,7 @@ record ShapeCost(
         tally.sum(Tally.Metric.DOCUMENTS),
         tally.sum(Tally.Metric.RETURNED),
         nowMillis - (nowNanos - tally.latestNanos()) / NANOS_PER_MILLI,
+        entry.key().hasHint(),
         entry.searches());
   }
 
@@ -77,6 +80,7 @@ record ShapeCost(
         documents + other.documents,
         returned + other.returned,
         Math.max(latestMillis, other.latestMillis),
+        hinted || other.hinted,
         all);
   }
 
@@ -99,7 +103,7 @@ record ShapeCost(
 
   /** All of it, for another member. */
   Doc encode() {
-    DocWriter row = write(new DocWriter()).openArray("searches");
+    DocWriter row = write(new DocWriter()).put("hinted", hinted).openArray("searches");
     for (CostlySearch search : searches) {
       row.addOpen()
           .put("kind", search.kind())
@@ -122,6 +126,7 @@ record ShapeCost(
         row.get("docsExamined").int64(),
         row.get("docsReturned").int64(),
         row.get("latestSeenTimestamp").int64(),
+        row.has("hinted") && row.get("hinted").bool(),
         row.get("searches").doc().values(search -> decodeSearch(search.doc())));
   }
 

@@ -24,6 +24,11 @@ class IndexAdviceTest {
   @BeforeEach
   void fill() {
     node.fill("c", 1, 600, "a: #, b: #, same: 1, text: 't#'");
+    watch(0);
+  }
+
+  private void watch(int seconds) {
+    node.ok("admin", "{setParameter: 1, indexAdviceWatchSeconds: " + seconds + "}");
   }
 
   @AfterEach
@@ -164,6 +169,75 @@ class IndexAdviceTest {
         .map(index -> index.get("name").string() + " " + index.get("reason").string())
         .containsExactly("idle unused", "covered covered");
     assertThat(advice("drop").getLast().get("coveredBy").string()).isEqualTo("long");
+  }
+
+  @Test
+  void anIndexIsJudgedOnlyWhenItAndTheCountsAreOldEnough() {
+    watch(60);
+    index("idle", "{a: 1}");
+    assertThat(advice("drop")).isEmpty();
+    assertThat(node.ok("admin", "{indexAdvice: 1}").toString()).contains("has counted only since");
+    node.clock().advance(62_000);
+    assertThat(advice("drop")).hasSize(1);
+    index("young", "{b: 1}");
+    assertThat(advice("drop")).isEmpty();
+    assertThat(node.ok("admin", "{indexAdvice: 1}").toString()).contains("too early to judge 2 ");
+  }
+
+  @Test
+  void anIndexThatWouldWasteAsMuchAsThePresentOneIsNotAdvised() {
+    index("queue", "{same: 1, a: 1, b: 1, text: 1}");
+    node.ok("{find: 'c', filter: {same: 1, b: {$gt: 300}}, sort: {a: 1}, limit: 1}");
+    assertThat(commands()).isEmpty();
+    assertThat(advice("shapes").getFirst().get("reason").string()).isEqualTo("noGain");
+  }
+
+  @Test
+  void fieldsWhoseNamesAreDataGetOneWildcardIndex() {
+    node.fill("things", 1, 300, "tags: {k0: #, k1: #, k2: #, k3: #, k4: #, k5: #}");
+    IntStream.range(0, 6)
+        .forEach(key -> node.ok("{find: 'things', filter: {'tags.k" + key + "': 5}}"));
+    assertThat(commands()).containsExactly("({tags.$**: 1})");
+    follow(node, advice("create").getFirst());
+    assertThat(commands()).isEmpty();
+    assertThat(advice("shapes").getFirst().get("reason").string()).isEqualTo("served");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          find: 'c', filter: {a: 5} | lacksIndex
+          find: 'c', filter: {_id: 5} | frequent
+          find: 'c', filter: {a: 5}, hint: {$natural: 1} | hint
+          find: 'c', sort: {_id: 1}, skip: 500, limit: 5 | skip
+          aggregate: 'c', cursor: {}, pipeline: [{$skip: 590}] | skip
+          find: 'c', filter: {text: {$regex: '^T77', $options: 'i'}} | caseBlindPattern
+          find: 'c', filter: {text: {$regex: '77'}} | openPattern
+          find: 'c', filter: {a: {$mod: [300, 1]}} | noGain
+          count: 'c', query: {same: 1} | needed
+          find: 'series', filter: {v: 5} | timeSeries
+          """)
+  void everyShapeHasAReason(String request, String reason) {
+    node.ok("{create: 'series', timeseries: {timeField: 't'}}");
+    node.fill("series", 1, 200, "t: {$date: {$numberLong: '#'}}, v: #");
+    node.ok("{" + request + "}");
+    assertThat(advice("shapes"))
+        .filteredOn(shape -> !shape.get("command").string().equals("insert"))
+        .map(shape -> shape.get("reason").string())
+        .containsExactly(reason);
+  }
+
+  @Test
+  void theStatisticsShowPlanningBesideTheWork() {
+    index("a", "{a: 1}");
+    index("same", "{same: 1}");
+    node.ok("{find: 'c', filter: {same: 1, a: 5}}");
+    String stages = "[{$queryStats: {}}, {$match: {'metrics.planningExamined.sum': {$gt: 0}}}]";
+    assertThat(node.ok("admin", "{aggregate: 1, cursor: {}, pipeline: " + stages + "}").toString())
+        .contains("same");
   }
 
   @Test

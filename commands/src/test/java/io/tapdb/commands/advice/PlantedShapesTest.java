@@ -98,6 +98,7 @@ class PlantedShapesTest {
 
   @Test
   void theAdviceNamesAndCuresThem() {
+    node.ok("admin", "{setParameter: 1, indexAdviceWatchSeconds: 0}");
     fill();
     flood(0, 5000);
     Map<String, Long> once = new HashMap<>();

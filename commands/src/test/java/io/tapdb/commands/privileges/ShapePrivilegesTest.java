@@ -28,11 +28,12 @@ class ShapePrivilegesTest {
 
   @Test
   void aShapeNeedsAllCollectionsThatItNames() {
+    node.ok("admin", "{setParameter: 1, indexAdviceWatchSeconds: 0}");
     node.fill("open", 1, 200, "a: #");
     node.fill("secret", 1, 200, "salary: #");
     node.ok("{createIndexes: 'secret', indexes: [{key: {bonus: 1}, name: 'bonus'}]}");
     node.ok("{create: 'view', viewOn: 'secret', pipeline: [{$project: {shown: '$salary'}}]}");
-    node.ok("{find: 'open', filter: {plain: 1}}");
+    node.ok("{find: 'open', filter: {harmless: 1}}");
     node.ok("{find: 'view', filter: {shown: 1}}");
     for (String stage :
         List.of(
@@ -46,11 +47,11 @@ class ShapePrivilegesTest {
 
     assertThat(seenWith("indexStats *")).contains("secretBase", "secretCopy", "salary", "bonus");
     assertThat(seenWith("planCacheRead test.open"))
-        .contains("plain")
+        .contains("harmless")
         .doesNotContain("secret", "salary", "bonus", "shown");
     assertThat(seenWith("indexStats test.view"))
         .contains("shown")
-        .doesNotContain("secret", "salary", "plain");
+        .doesNotContain("secret", "salary", "harmless");
     assertThat(seenWith("insert *")).doesNotContain("test");
   }
 

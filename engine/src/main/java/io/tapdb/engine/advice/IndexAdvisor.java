@@ -42,6 +42,13 @@ public final class IndexAdvisor {
     }
   }
 
+  /**
+   * What was found for the searches of a collection.
+   *
+   * @param served the searches that its present indexes serve well
+   */
+  public record Findings(List<Advice> advice, Set<CostlySearch> served) {}
+
   private record Choice(WhatIf search, WhatIf.Outcome outcome) {
     int fields() {
       return outcome.indexes().stream().mapToInt(index -> index.key().size()).max().orElseThrow();
@@ -50,6 +57,9 @@ public final class IndexAdvisor {
 
   /** A search shares a longer index if that needs at most so many times the work of its own. */
   private static final int SHARING_FACTOR = 2;
+
+  /** If so many indexes differ only in a field of one embedded document, its names are data. */
+  private static final int MIN_NAMES = 5;
 
   private final Function<Namespace, ReadView> views;
   private final Queries queries;
@@ -69,7 +79,7 @@ public final class IndexAdvisor {
    *
    * @param serving gets the indexes that would serve a search by now, even if it has not run since
    */
-  public List<Advice> advise(
+  public Findings advise(
       Namespace namespace,
       List<CostlySearch> searches,
       BiConsumer<CollectionEntry, IndexEntry> serving,
@@ -77,22 +87,29 @@ public final class IndexAdvisor {
     try (ReadView view = views.apply(namespace)) {
       CollectionEntry collection = view.find(namespace);
       if (collection == null || collection.isTimeSeries()) {
-        return List.of();
+        return new Findings(List.of(), Set.of());
       }
       Consumer<IndexEntry> serves = index -> serving.accept(collection, index);
       List<WhatIf> open = new ArrayList<>();
+      Set<CostlySearch> served = new HashSet<>();
       for (CostlySearch search : searches) {
-        attempt(() -> new WhatIf(queries, view, search, serves, operation), operation)
-            .filter(each -> !attempt(each::isServed, operation).orElse(true))
-            .ifPresent(open::add);
+        Optional<WhatIf> parsed =
+            attempt(() -> new WhatIf(queries, view, search, serves, operation), operation);
+        Optional<Boolean> isServed = parsed.flatMap(each -> attempt(each::isServed, operation));
+        if (isServed.orElse(false)) {
+          served.add(search);
+        } else if (isServed.isPresent()) {
+          open.add(parsed.orElseThrow());
+        }
       }
       if (open.isEmpty()) {
-        return List.of();
+        return new Findings(List.of(), served);
       }
       try (ScanContext context = ScanContext.borrowed(view, collection)) {
         context.operation(operation);
         DocumentSample sample = DocumentSample.ofCollection(context);
-        return shared(choices(open, sample, operation), collection, sample, operation);
+        List<Choice> choices = withWildcards(choices(open, sample, operation), sample, operation);
+        return new Findings(shared(choices, collection, sample, operation), served);
       }
     }
   }
@@ -109,6 +126,37 @@ public final class IndexAdvisor {
           .ifPresent(best -> choices.add(new Choice(search, best)));
     }
     return choices;
+  }
+
+  /** Replaces many indexes on the fields of one embedded document by a wildcard index. */
+  private static List<Choice> withWildcards(
+      List<Choice> choices, DocumentSample sample, Operation operation) {
+    Map<String, Set<String>> replaced = new HashMap<>();
+    for (Choice choice : choices) {
+      for (NewIndex own : choice.outcome.indexes()) {
+        own.asWildcard()
+            .ifPresent(
+                wide ->
+                    replaced
+                        .computeIfAbsent(wide.identity(), unused -> new HashSet<>())
+                        .add(own.identity()));
+      }
+    }
+    List<Choice> all = new ArrayList<>();
+    for (Choice choice : choices) {
+      List<NewIndex> own = choice.outcome.indexes();
+      all.add(
+          own.getFirst()
+              .asWildcard()
+              .filter(wide -> own.size() == 1 && replaced.get(wide.identity()).size() >= MIN_NAMES)
+              .flatMap(
+                  wide ->
+                      attempt(() -> choice.search.with(List.of(wide), List.of(sample)), operation))
+              .filter(outcome -> choice.search.saving(outcome) > 0)
+              .map(outcome -> new Choice(choice.search, outcome))
+              .orElse(choice));
+    }
+    return all;
   }
 
   /** The longest keys are taken first, so that the searches with shorter ones can share them. */

@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -38,6 +39,22 @@ public record NewIndex(Namespace namespace, Doc key, Collation collation) {
     return collation.equals(other.collation)
         && own.size() >= others.size()
         && own.subList(0, others.size()).equals(others);
+  }
+
+  /**
+   * The wildcard index that has all fields beside its one nested field, in that one's place; empty
+   * unless it has just one.
+   */
+  Optional<NewIndex> asWildcard() {
+    List<String> nested = paths().stream().filter(path -> path.contains(".")).toList();
+    if (nested.size() != 1) {
+      return Optional.empty();
+    }
+    DocWriter wider = new DocWriter(64);
+    for (String path : paths()) {
+      wider.put(nested.contains(path) ? FieldPath.of(path).first() + ".$**" : path, key.get(path));
+    }
+    return Optional.of(new NewIndex(namespace, wider.build(), collation));
   }
 
   /** The same index of a collection, even if it is hidden or still being built. */

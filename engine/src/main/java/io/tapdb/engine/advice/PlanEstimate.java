@@ -43,9 +43,21 @@ final class PlanEstimate {
 
   Cost of(Candidate plan) {
     Cost whole = of(plan.rows());
-    double wanted = (double) plan.skipLimit().skip() + plan.skipLimit().limit();
-    boolean endsEarly = plan.sort() == null && plan.skipLimit().limit() > 0 && wanted < matches;
-    return endsEarly ? new Cost(whole.work * wanted / matches, whole.indexes) : whole;
+    return endsEarly(plan) ? new Cost(whole.work * wanted(plan) / matches, whole.indexes) : whole;
+  }
+
+  /** Whether its limit ends a plan before it has found all matches. */
+  boolean endsEarly(Candidate plan) {
+    return plan.sort() == null && plan.skipLimit().limit() > 0 && wanted(plan) < matches;
+  }
+
+  private static double wanted(Candidate plan) {
+    return (double) plan.skipLimit().skip() + plan.skipLimit().limit();
+  }
+
+  /** What a plan would examine in vain if it read to its end. */
+  double wasteOf(Candidate plan) {
+    return Math.max(0, of(plan.rows()).work - SearchExample.WORK_PER_ROW * matches);
   }
 
   private Cost of(PlanNode step) {

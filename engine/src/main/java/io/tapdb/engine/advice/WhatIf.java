@@ -12,11 +12,10 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.plan.Fetch;
 import io.tapdb.engine.plan.IndexScan;
 import io.tapdb.engine.plan.PlanNode;
-import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.ScanContext;
-import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.planner.Candidate;
 import io.tapdb.engine.planner.Conjunction;
+import io.tapdb.engine.planner.PlanTrial;
 import io.tapdb.engine.query.ParsedQuery;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.query.SearchExample;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Asks the planner how it would answer one costly search if its collection had more indexes. */
@@ -95,8 +95,7 @@ final class WhatIf {
   private boolean isServed(double newWork) {
     long rows = (long) Math.min(MAX_TRIED, SearchExample.MIN_GAIN * newWork / 2);
     try (ScanContext context = context(collection)) {
-      Optional<Candidate> good =
-          candidates(context).stream().filter(plan -> endsWithin(rows, plan, context)).findFirst();
+      Optional<Candidate> good = PlanTrial.of(context).cheapestWithin(candidates(context), rows);
       good.ifPresent(plan -> noteIndexes(plan.rows()));
       return good.isPresent();
     }
@@ -107,39 +106,6 @@ final class WhatIf {
       serving.accept(step.index());
     }
     step.inputs().forEach(this::noteIndexes);
-  }
-
-  private static boolean endsWithin(long rows, Candidate plan, ScanContext lender) {
-    Row row = new Row();
-    try (ScanContext context = lender.lend()) {
-      context.after(
-          rows,
-          () -> {
-            throw new Unfinished();
-          });
-      try (Stage stage = plan.root().open(context)) {
-        while (stage.next(row)) {
-          row.clear();
-        }
-      }
-      return true;
-    } catch (Unfinished stopped) {
-      return false;
-    } catch (TapdbException failed) {
-      if (failed.code() != ErrorCode.QUERY_EXCEEDED_MEMORY_LIMIT_NO_DISK_USE_ALLOWED) {
-        throw failed;
-      }
-      return false;
-    }
-  }
-
-  /** Ends a plan that is being tried. */
-  private static final class Unfinished extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    Unfinished() {
-      super(null, null, false, false);
-    }
   }
 
   /** The best of the proposals; null if none is worth its indexes. */
@@ -212,16 +178,38 @@ final class WhatIf {
           samples.stream()
               .map(each -> new PlanEstimate(each, query.filter(), example.found(), context))
               .toList();
-      return candidates(context).stream()
-          .map(plan -> outcome(plan, estimates, byTable))
+      List<Candidate> plans = candidates(context);
+      double presentWaste = leastWasteInOrder(plans, estimates.getFirst(), byTable.keySet());
+      return plans.stream()
+          .map(plan -> outcome(plan, estimates, byTable, presentWaste))
           .filter(outcome -> !outcome.indexes.isEmpty())
           .min(Comparator.comparingDouble(Outcome::work))
           .orElse(null);
     }
   }
 
+  /** Of the present plans that a limit ends; 0 if there is none. */
+  private static double leastWasteInOrder(
+      List<Candidate> plans, PlanEstimate estimate, Set<Integer> newTables) {
+    return plans.stream()
+        .filter(estimate::endsEarly)
+        .filter(
+            plan ->
+                estimate.of(plan).indexes().stream().noneMatch(i -> newTables.contains(i.table())))
+        .mapToDouble(estimate::wasteOf)
+        .min()
+        .orElse(0);
+  }
+
+  /**
+   * A sample does not tell whether the waste of a plan lies before its first results or behind
+   * them. If a present plan reads in the same order, its real work shows that.
+   */
   private Outcome outcome(
-      Candidate plan, List<PlanEstimate> estimates, Map<Integer, NewIndex> byTable) {
+      Candidate plan,
+      List<PlanEstimate> estimates,
+      Map<Integer, NewIndex> byTable,
+      double presentWaste) {
     List<PlanEstimate.Cost> costs = estimates.stream().map(each -> each.of(plan)).toList();
     List<NewIndex> read =
         costs.getFirst().indexes().stream()
@@ -230,6 +218,10 @@ final class WhatIf {
             .distinct()
             .toList();
     double work = costs.stream().mapToDouble(PlanEstimate.Cost::work).max().orElseThrow();
+    PlanEstimate first = estimates.getFirst();
+    if (presentWaste > 0 && first.endsEarly(plan)) {
+      work = Math.max(work, example.work() * Math.min(1, first.wasteOf(plan) / presentWaste));
+    }
     return new Outcome(read, Math.max(work, leastWork()));
   }
 

@@ -15,6 +15,8 @@ import io.tapdb.document.sort.SortPattern;
 import io.tapdb.engine.planner.QuerySpec;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QuerySettings;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A sample run of a costly query, which a {@link CostlySearch} keeps for the index advisor
@@ -87,6 +89,21 @@ public record SearchExample(FindRequest request, long work, long found, OnePerVa
   public static Namespace namespace(CostlySearch search) {
     Doc example = search.example();
     return new Namespace(example.get("db").string(), example.get("coll").string());
+  }
+
+  /** The conditions with {@code $regex} in the filter of a costly query, with their options. */
+  public static List<Doc> patterns(CostlySearch search) {
+    List<Doc> found = new ArrayList<>();
+    addPatterns(search.example().get("filter"), found);
+    return found;
+  }
+
+  private static void addPatterns(Value value, List<Doc> found) {
+    if (value.isDocument() && value.doc().get("$regex").isString()) {
+      found.add(value.doc());
+    } else if (value.isDocument() || value.isArray()) {
+      value.doc().values().forEach(each -> addPatterns(each, found));
+    }
   }
 
   /** Decodes the sample of a costly query. */

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The parameters of the statistics by query shape, under MongoDB's names. */
+/** The parameters of the statistics by query shape, and of the advice that rests on them. */
 public final class QueryStatsSettings {
   private static final Pattern SIZE =
       Pattern.compile(
@@ -31,8 +31,12 @@ public final class QueryStatsSettings {
   public final Parameter<Double> writeSampleRate =
       Parameter.fraction("internalQueryStatsWriteCmdSampleRate", 1, 0, 1);
 
+  /** An index may serve a weekly report, so a shorter time without a use proves little. */
+  public final Parameter<Long> watchSeconds =
+      Parameter.number("indexAdviceWatchSeconds", 7 * 24 * 3600, 0, Integer.MAX_VALUE);
+
   List<Parameter<?>> all() {
-    return List.of(cacheSize, rateLimit, sampleRate, writeSampleRate);
+    return List.of(cacheSize, rateLimit, sampleRate, writeSampleRate, watchSeconds);
   }
 
   private static String size(Value given) {

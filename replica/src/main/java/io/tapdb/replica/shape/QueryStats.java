@@ -282,6 +282,11 @@ public final class QueryStats {
     return takesAll;
   }
 
+  /** For how long the uses of an index have to be counted before it may be called spare. */
+  public long watchSeconds() {
+    return settings.watchSeconds.get();
+  }
+
   /** What the entries have now, one after the other. */
   public Stream<ShapeEntry.Snapshot> snapshots() {
     return store.entries().stream().map(ShapeEntry::snapshot).filter(Objects::nonNull);

@@ -123,6 +123,10 @@ public record ShapeKey(Doc document) {
     return document.get("queryShape").doc();
   }
 
+  public boolean hasHint() {
+    return document.has(HINT);
+  }
+
   /** The hash by which {@code $queryStats} tells its rows apart. */
   public String hash() {
     return Base64.getEncoder().encodeToString(QueryShape.sha256(document));

@@ -96,6 +96,8 @@ interface Shape {
   docsReturned: number;
   work: number;
   workSaved: number;
+  reason?: string;
+  explanation?: string;
 }
 
 interface MemberStatus {

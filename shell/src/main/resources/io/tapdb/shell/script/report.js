@@ -32,9 +32,10 @@
 
   const adviceText = ({ shapes, create, drop, warnings }) => {
     const number = (hash) => `#${shapes.findIndex((one) => one.queryShapeHash === hash) + 1}`;
-    const shapeLines = ({ queryShapeHash, ns, queryShape: { cmdNs, command, ...parts }, work, execCount, totalExecMicros }) => [
+    const shapeLines = ({ queryShapeHash, ns, queryShape: { cmdNs, command, ...parts }, work, execCount, totalExecMicros, explanation }) => [
       `${number(queryShapeHash)} ${command} ${ns} ${JSON.stringify(parts)}`,
       `   work ${work}, executions ${execCount}, ${Math.round(Number(totalExecMicros) / 1000)} ms`,
+      ...(explanation ? [`   ${explanation}`] : []),
     ];
     const why = (one) => (one.reason === 'unused' ? `unused since ${one.since.toISOString()}` : `covered by ${one.coveredBy}`);
     return [

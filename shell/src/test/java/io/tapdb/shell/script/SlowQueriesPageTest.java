@@ -61,6 +61,7 @@ class SlowQueriesPageTest {
     List<String> blocks =
         BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(2)).toList();
 
+    type("db.adminCommand({setParameter: 1, indexAdviceWatchSeconds: 604800})");
     assertThat(withoutTimes(type(blocks.get(0)))).isEqualTo(withoutTimes(blocks.get(1)));
     assertThat(type(blocks.get(2))).contains("customer", "execCount");
     assertThat(type(blocks.get(3))).contains("?number").doesNotContain("customer", "orders");
@@ -71,6 +72,7 @@ class SlowQueriesPageTest {
     String printed =
         type(
             """
+            db.adminCommand({setParameter: 1, indexAdviceWatchSeconds: 0});
             var odd = db.getSiblingDB('odd').getCollection('a"); throw 1; ("\\\\\\n\\x1b[2J');
             var field = 'b": 1}); throw 2; //\\u2028é😀';
             var values = (i) => new Map([[field, i], ['__proto__', i], ['7', i]]);

@@ -21,6 +21,8 @@ class AdviceOfTheSetTest {
   void readsOnSecondariesCount() {
     try (TestSet set = TestSet.of(3).initiate()) {
       set.advance(3000);
+      set.members()
+          .forEach(each -> each.ok("admin", "{setParameter: 1, indexAdviceWatchSeconds: 0}"));
       TestMember primary = set.primary();
       List<TestMember> others = set.members().stream().filter(each -> each != primary).toList();
       String documents =
@@ -46,6 +48,8 @@ class AdviceOfTheSetTest {
       set.advance(3000);
       assertThat(advice(primary, "warnings"))
           .contains(others.getFirst().host() + " did not answer");
+      assertThat(advice(primary, "drop")).doesNotContain("idle");
+      primary.ok("admin", "{setParameter: 1, indexAdviceWatchSeconds: 60}");
       others.getFirst().restart();
       set.advance(10_000);
       assertThat(advice(primary, "warnings"))

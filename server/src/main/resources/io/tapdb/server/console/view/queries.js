@@ -21,10 +21,14 @@ function request({ queryShape }) {
     : h("details", {}, h("summary", {}, h("code", {}, `${text.slice(0, 80)}…`)), h("code.request", {}, text));
 }
 
+/** @param {Shape} shape */
+const why = ({ reason, explanation }) =>
+  explanation && reason !== "lacksIndex" && reason !== "frequent" ? note(explanation) : null;
+
 /** @param {Shape[]} rows */
 const shapes = (rows) =>
   table(rows, (row) => row.queryShapeHash, {
-    Shape: (row) => [h("strong", {}, row.command), " ", row.ns, request(row)],
+    Shape: (row) => [h("strong", {}, row.command), " ", row.ns, request(row), why(row)],
     Examined: (row) => [compact(row.work), row.workSaved > 0 && h("p", {}, badge("warn", "lacks an index"))],
     Calls: (row) => count(row.execCount),
     "Per call": (row) => [
