@@ -88,6 +88,7 @@ class ParametersTest {
       comparisonKBPerSec | ALWAYS | 8192 | 100 | 0
       comparisonTimePercent | ALWAYS | 1 | 50 | 101
       cursorTimeoutMillis | ALWAYS | 600000 | 5000 | 0
+      indexAdviceWatchSeconds | ALWAYS | 604800 | 0 | -1
       internalQueryStatsCacheSize | ALWAYS | '1%' | '20MB' | 5
       internalQueryStatsRateLimit | ALWAYS | -1 | 100 | -2
       internalQueryStatsSampleRate | ALWAYS | 0.0 | 0.5 | 2
