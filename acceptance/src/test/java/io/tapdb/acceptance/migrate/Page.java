@@ -14,12 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/**
- * Types the shell blocks of docs/start/migrating.md as they stand, each in a terminal of its own.
- */
+/** Types the shell blocks of the migration guides as they stand, each in a terminal of its own. */
 record Page(Path directory, String oldUri, String newUri) {
-  private static final Path FILE =
-      Path.of(System.getProperty("tapdb.root"), "docs/start/migrating.md");
+  private static final Path GUIDES = Path.of(System.getProperty("tapdb.root"), "docs/start");
+  private static final List<String> FILES =
+      List.of("migrating.md", "migrating-live.md", "migrating-back.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
 
   /** Puts the program {@code tapdb} into the directory. */
@@ -30,7 +29,11 @@ record Page(Path directory, String oldUri, String newUri) {
 
   /** The text between a heading and the next, of any level. */
   static String section(String heading) throws IOException {
-    return Files.readString(FILE).split("\n#+ " + heading + "\n", -1)[1].split("\n#+ ", -1)[0];
+    StringBuilder text = new StringBuilder();
+    for (String file : FILES) {
+      text.append(Files.readString(GUIDES.resolve(file)));
+    }
+    return text.toString().split("\n#+ " + heading + "\n", -1)[1].split("\n#+ ", -1)[0];
   }
 
   static List<String> blocks(String heading, int count) throws IOException {

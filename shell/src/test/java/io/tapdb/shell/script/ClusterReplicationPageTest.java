@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the example, cluster-replication.md and the table of from-dolphindb.md. */
+/** Types the example, cluster-replication.md, takeover.md and the table of from-dolphindb.md. */
 @Timeout(900)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("release")
@@ -174,9 +174,15 @@ class ClusterReplicationPageTest {
     replica.await("status().reached != null");
   }
 
+  /** The guide to the setup, followed by the guide to a takeover. */
+  private static String guides() throws IOException {
+    return Files.readString(ROOT.resolve("docs/replicate/cluster-replication.md"))
+        + Files.readString(ROOT.resolve("docs/replicate/takeover.md"));
+  }
+
   /** The lines of a section that are typed into a shell, each with its side and its output. */
   private static List<MatchResult> session(String heading) throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/replicate/cluster-replication.md"));
+    String page = guides();
     int begin = page.indexOf("\n## " + heading);
     int end = page.indexOf("\n## ", begin + 1);
     return TYPED.matcher(page.substring(begin, end < 0 ? page.length() : end)).results().toList();
@@ -273,7 +279,8 @@ class ClusterReplicationPageTest {
   /** The parameters that {@code cluster start} keeps for the set b after all steps of the page. */
   private static String[] startOptionsOfReplica() throws IOException {
     Map<String, String> kept = new LinkedHashMap<>();
-    Files.readAllLines(ROOT.resolve("docs/replicate/cluster-replication.md")).stream()
+    guides()
+        .lines()
         .filter(line -> line.startsWith("$ ./tapdb cluster start --dir b"))
         .flatMap(line -> Pattern.compile("--setParameter ((\\w+)=\\S*)").matcher(line).results())
         .forEach(parameter -> kept.put(parameter.group(2), "--setParameter=" + parameter.group(1)));
