@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: the recipes of docs/operate/backup.md work. Method: its shell blocks run as one script in
- * an empty directory, on free ports.
+ * Goal: the recipes of docs/operate/recovery-drill.md work. Method: its shell blocks run as one
+ * script in an empty directory, on free ports.
  */
 class BackupPageTest {
   private static final Path PAGE =
-      Path.of(System.getProperty("tapdb.root"), "docs/operate/backup.md");
+      Path.of(System.getProperty("tapdb.root"), "docs/operate/recovery-drill.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
   private static final Pattern PORT = Pattern.compile("\\b2810(\\d)\\b");
   private static final int PORTS = 5;

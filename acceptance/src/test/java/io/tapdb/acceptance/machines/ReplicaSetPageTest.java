@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: who follows docs/operate/replica-set.md gets a set, and can change it. Method: every line
- * of the page is typed, in its order, on machines with the addresses of the page.
+ * Goal: who follows docs/operate/replica-set.md gets a set, and can change it by members.md.
+ * Method: every line of both pages is typed, in its order, on machines with their addresses.
  */
 @Tag("release")
 class ReplicaSetPageTest {
@@ -56,7 +56,8 @@ class ReplicaSetPageTest {
     assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
     try (Machines machines = started.get()) {
       StringBuilder script = new StringBuilder();
-      for (MatchResult block : BLOCK.matcher(Files.readString(PAGE)).results().toList()) {
+      String pages = Files.readString(PAGE) + Files.readString(PAGE.resolveSibling("members.md"));
+      for (MatchResult block : BLOCK.matcher(pages).results().toList()) {
         if (block.group(1).equals("js")) {
           script.append(block.group(2)).append(SETTLED);
         } else {
