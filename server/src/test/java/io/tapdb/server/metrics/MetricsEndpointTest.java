@@ -151,7 +151,8 @@ final class MetricsEndpointTest {
   @Test
   void everyMetricIsDocumented() throws IOException {
     Path root = Path.of(System.getProperty("user.dir")).getParent();
-    String page = Files.readString(root.resolve("docs/operate/metrics.md"), StandardCharsets.UTF_8);
+    String page =
+        Files.readString(root.resolve("docs/reference/metrics.md"), StandardCharsets.UTF_8);
     for (MetricDefinition each : MetricDefinitions.all()) {
       assertThat(page).contains("`" + name(each).replaceFirst("/.*", "") + "`");
     }

@@ -43,7 +43,9 @@ class SearchIndexMetricsTest {
   void eachIsInTheManualAndOnTheDashboard() {
     Path docs = Path.of(System.getProperty("user.dir")).resolveSibling("docs");
     for (MetricDefinition metric : SearchIndexMetrics.DEFINITIONS) {
-      assertThat(docs.resolve("operate/metrics.md")).content().contains("`" + metric.name() + "`");
+      assertThat(docs.resolve("reference/metrics.md"))
+          .content()
+          .contains("`" + metric.name() + "`");
       assertThat(docs.resolve("grafana.json")).content().contains(metric.name() + "{");
     }
   }

@@ -18,11 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types slow-queries.md, and follows advice on names that look like code. */
+/** Types slow-queries.md and its reference, and follows advice on names that look like code. */
 @Tag("full")
 class SlowQueriesPageTest {
   private static final Path PAGE =
       Path.of(System.getProperty("tapdb.root"), "docs/operate/slow-queries.md");
+  private static final Path REFERENCE =
+      Path.of(System.getProperty("tapdb.root"), "docs/reference/query-statistics.md");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(js)?\\n(.*?)```");
   private static final TestOutput OUTPUT = new TestOutput();
 
@@ -58,8 +60,8 @@ class SlowQueriesPageTest {
 
   @Test
   void thePageSaysWhatTheShellPrints() throws IOException {
-    List<String> blocks =
-        BLOCK.matcher(Files.readString(PAGE)).results().map(block -> block.group(2)).toList();
+    String pages = Files.readString(PAGE) + Files.readString(REFERENCE);
+    List<String> blocks = BLOCK.matcher(pages).results().map(block -> block.group(2)).toList();
 
     type("db.adminCommand({setParameter: 1, indexAdviceWatchSeconds: 604800})");
     assertThat(withoutTimes(type(blocks.get(0)))).isEqualTo(withoutTimes(blocks.get(1)));
