@@ -268,3 +268,6 @@ monitoring:
   labels: {}
   # Names of alerts to leave out.
   disabledAlerts: []
+  # Where your git host shows the files of TapDB's repository, such as https://git.example.com/tapdb/blob/main. Without
+  # it, the runbook_url of an alert is a path in the repository.
+  repositoryUrl: ""

@@ -37,7 +37,11 @@ spec:
       | replace "26 * 3600" (printf "%d * 3600" (int .Values.backup.maxAgeHours))
       | fromYaml }}
 {{- $rules := dict }}
+{{- $repository := .Values.monitoring.repositoryUrl | default "" | trimSuffix "/" }}
 {{- range (first $file.groups).rules }}
+{{- if $repository }}
+{{- $_ := set .annotations "runbook_url" (printf "%s/%s" $repository .annotations.runbook_url) }}
+{{- end }}
 {{- $rules = set $rules .alert . }}
 {{- end }}
 {{- range uniq .Values.monitoring.disabledAlerts }}

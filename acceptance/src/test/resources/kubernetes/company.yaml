@@ -63,3 +63,4 @@ backup:
   follow: {enabled: true, intervalSeconds: 30}
   drill: {enabled: true}
 bootstrap: {url: s3://backups/orders, encryptionKeySecret: backup-key, until: "2026-12-21T15:20:00Z"}
+monitoring: {repositoryUrl: "https://git.example.com/tapdb/blob/main"}

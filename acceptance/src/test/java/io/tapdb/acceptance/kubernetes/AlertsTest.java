@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.acceptance.packages.Packages;
+import io.tapdb.acceptance.rules.Docs;
 import io.tapdb.testkit.Eventually;
+import io.tapdb.testkit.Source;
 import io.tapdb.testkit.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Goal: no alert fires for a healthy set, and each fires when its fault happens to real members.
+ * Each links to a runbook.
  */
-@Tag("soak")
 @ExtendWith(Packages.Shared.class)
 class AlertsTest {
   private static final String ANY = ".+";
@@ -33,6 +35,25 @@ class AlertsTest {
   private Alerts alerts;
 
   @Test
+  void eachAlertLinksToItsRunbook() throws IOException {
+    Manifest file = Manifest.parse(Files.readString(Programs.CHART.resolve("files/alerts.yaml")));
+    List<Manifest> rules = file.at("0/groups/0/rules").items();
+    String manual = Files.readString(Programs.PROJECT.resolve("docs/operate/metrics.md"));
+
+    assertThat(rules).isNotEmpty();
+    for (Manifest rule : rules) {
+      String link = rule.text("annotations/runbook_url");
+      assertThat(link).matches("docs/operate/[a-z-]+[.]md#[a-z-]+");
+      String[] parts = link.split("#", 2);
+      Source page = new Source(parts[0], Files.readAllLines(Programs.PROJECT.resolve(parts[0])));
+      assertThat(Docs.anchors(page)).as(link).contains(parts[1]);
+      assertThat(manual)
+          .contains("[`" + rule.text("alert") + "`](" + link.replace("docs/operate/", "") + ")");
+    }
+  }
+
+  @Test
+  @Tag("soak")
   void eachAlertFiresInItsFault(Packages packages) throws Exception {
     ca = TestCa.create(directory, "ca");
     try (Release installed = new Release(packages, directory)) {

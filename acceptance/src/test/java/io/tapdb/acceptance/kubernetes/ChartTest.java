@@ -288,12 +288,32 @@ class ChartTest {
 
     assertThat(rules.toString()).contains("< 170 * 3600").doesNotContain("job=\"tapdb\"");
     String page = Files.readString(Programs.PROJECT.resolve("docs/operate/metrics.md"));
+    String metrics = Files.readString(Programs.PROJECT.resolve("docs/reference/metrics.md"));
     for (Manifest rule : rules.at("groups/0/rules").items()) {
       assertThat(page).contains("`" + rule.text("alert") + "`");
       for (String word : rule.text("expr").split("\\W+")) {
-        assertThat(!word.startsWith("tapdb_") || page.contains("`" + word + "`")).as(word).isTrue();
+        if (word.startsWith("tapdb_")) {
+          assertThat(metrics).contains("`" + word + "`");
+        }
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', ''",
+    "https://git.test/main, https://git.test/main/",
+    "https://git.test/main/, https://git.test/main/"
+  })
+  void theLinksToRunbooksBeginWithTheRepository(String url, String prefix) throws Exception {
+    Manifest rules =
+        programs
+            .render("monitoring.enabled=true,monitoring.repositoryUrl=" + url)
+            .where("kind", "PrometheusRule")
+            .at("spec/groups/0/rules");
+
+    assertThat(rules.where("alert", "TapDBMemberDown").text("annotations/runbook_url"))
+        .isEqualTo(prefix + "docs/operate/runbooks.md#a-dead-machine");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads what the docs say about the code. */
-final class Docs {
+public final class Docs {
   private static final String METHOD = "(?:\\.([a-z]\\w*))?";
 
   /** Two words written together, such as the name of a class, and perhaps a method of it. */
@@ -104,7 +104,7 @@ final class Docs {
   }
 
   /** What may follow a number sign in a link to this page: headings and explicit anchors. */
-  static Set<String> anchors(Source page) {
+  public static Set<String> anchors(Source page) {
     Set<String> anchors = found(page, "<a id=\"([^\"]+)\"");
     HEADING
         .matcher(BLOCK.matcher(page.text()).replaceAll(""))
