@@ -17,8 +17,8 @@ import org.bson.BsonNull;
 import org.bson.BsonString;
 
 /**
- * All the ways in which a request may cost more. Each quotes {@code docs/use/indexes.md}, and has a
- * bound beyond which it excuses nothing.
+ * All the ways in which a request may cost more. Each quotes {@code
+ * docs/reference/query-planner.md}, and has a bound beyond which it excuses nothing.
  */
 record CostTolerance(String quote, Predicate<Excess> test) {
   /** Sends further requests to both servers. */

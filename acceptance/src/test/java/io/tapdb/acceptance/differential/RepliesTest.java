@@ -99,7 +99,7 @@ class RepliesTest {
     String differences =
         section("reference/compatibility.md", "## What differs")
             + section("reference/commands.md", "### The oplog")
-            + section("use/change-streams.md", "## Differences from MongoDB")
+            + section("reference/change-streams.md", "## Differences from MongoDB")
             + section("use/collation.md", "## Limits and versions");
     assertThat(
             Stream.concat(
@@ -113,7 +113,7 @@ class RepliesTest {
 
   @Test
   void everyHigherCostIsDocumented() throws IOException {
-    assertThat(section("use/indexes.md", "## Where a query reads more than in MongoDB"))
+    assertThat(section("reference/query-planner.md", "## Where a query reads more than in MongoDB"))
         .contains(CostTolerance.ALL.stream().map(CostTolerance::quote).toList());
   }
 }

@@ -114,10 +114,8 @@ class DocsTest {
   private static final String SECURITY_SETTINGS =
       "server/src/main/java/io/tapdb/server/config/SecuritySetting.java";
 
-  private static final String SHELL_PAGE = "docs/use/shell.md";
-
   private static final Set<String> PAGES_WITH_TYPES_OF_JAVASCRIPT =
-      Set.of(SHELL_PAGE, "docs/use/javascript.md");
+      Set.of("docs/use/shell.md", "docs/reference/shell.md", "docs/use/javascript.md");
 
   private static List<Source> pages;
   private static Map<String, Set<String>> types;
@@ -214,7 +212,11 @@ class DocsTest {
       }
     }
     assertThat(classes).contains("TapClient", "TapWriteResult", "TapReadConcern", "TapQuery");
-    assertThat(Docs.found(source("docs/use/driver.md"), "\\b(Tap[A-Z]\\w+)")).containsAll(classes);
+    Set<String> shown = new TreeSet<>();
+    for (String page : List.of("docs/use/driver.md", "docs/reference/java-driver.md")) {
+      shown.addAll(Docs.found(source(page), "\\b(Tap[A-Z]\\w+)"));
+    }
+    assertThat(shown).containsAll(classes);
   }
 
   @Test
@@ -260,7 +262,7 @@ class DocsTest {
       }
     }
     assertThat(options).contains("--eval", "--collection");
-    assertThat(Docs.firstColumn(source(SHELL_PAGE))).containsAll(options);
+    assertThat(Docs.firstColumn(source("docs/reference/tools.md"))).containsAll(options);
   }
 
   @Test

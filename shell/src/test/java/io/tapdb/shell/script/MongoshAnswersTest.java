@@ -97,7 +97,7 @@ class MongoshAnswersTest {
             .flatMap(columns -> BsonArray.parse(columns[2]).stream())
             .map(name -> "`" + name.asString().getValue() + "`")
             .toList();
-    assertThat(Files.readString(ROOT.resolve("docs/use/shell.md"))).contains(lacking);
+    assertThat(Files.readString(ROOT.resolve("docs/reference/shell.md"))).contains(lacking);
   }
 
   @ParameterizedTest
