@@ -65,7 +65,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
           new CostTolerance("An index that serves only the sort", CostTolerance::sortsFromTable),
           new CostTolerance("A `$limit` behind `$unwind`", CostTolerance::sortsBeforeUnwinding),
-          new CostTolerance("A trusted plan is kept", CostTolerance::trustsPlan),
+          new CostTolerance("A trusted plan is kept", CostTolerance::trustsInJoin),
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
               inOnePass(CostTolerance::sortsBySparse)),
@@ -339,9 +339,10 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         .filter(index -> scanned.equals(Set.of(List.copyOf(index.getDocument("key").keySet()))));
   }
 
-  /** A trial finds a plan within the bound, and the cached one is not far worse. */
-  private static boolean trustsPlan(Excess excess) {
-    return excess.tapdb.examined() <= TRUSTED_FACTOR * (excess.mongod.examined() + 100)
+  /** Trials find plans within the bound for a join, and the cached ones are not far worse. */
+  private static boolean trustsInJoin(Excess excess) {
+    return joins(excess.query)
+        && excess.tapdb.examined() <= TRUSTED_FACTOR * (excess.mongod.examined() + 100)
         && !excess.probe.costsTooMuchWithoutCache(excess.query.request());
   }
 

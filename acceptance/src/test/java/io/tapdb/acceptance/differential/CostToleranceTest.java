@@ -44,7 +44,7 @@ class CostToleranceTest {
         999 999 - IXSCAN { a: 1 } | 900 1900 sort COLLSCAN | 900 9900 sort COLLSCAN
       behind `$unwind` | {aggregate: 'c', pipeline: [{$unwind: '$b'}, {$limit: 9}]} | {key: {a: 1}}
         500 500 - IXSCAN { a: 1 } | 700 700 sort IXSCAN | 1200 1200 sort IXSCAN
-      trusted plan | {find: 'c'} | {key: {a: 1}}
+      trusted plan | {aggregate: 'c', pipeline: [{$lookup: {}}]} | {key: {a: 1}}
         50 50 - IXSCAN { a: 1 } | 500 500 - IXSCAN | 501 500 - IXSCAN
       documents in an array | {find: 'c', sort: {'items.a': 1}} | {key: {'items.a': 1}, sparse: true}
         9 9 - IXSCAN { items.a: 1 } | 0 1000 sort COLLSCAN | 0 2001 sort COLLSCAN

@@ -26,10 +26,16 @@ public final class PlanCache {
   /**
    * A shape with the names of its candidates. Other constants may admit other indexes, partial ones
    * for example, and then have an entry of their own.
+   *
+   * @param bounds the {@link BoundsHash} of the queries that the entry is for; null for the rest
    */
-  record Key(UUID collection, long version, String shape, List<String> candidates) {
+  record Key(UUID collection, long version, String shape, List<String> candidates, Long bounds) {
     static Key of(CollectionEntry collection, String shape, List<String> candidates) {
-      return new Key(collection.uuid(), collection.version(), shape, candidates);
+      return new Key(collection.uuid(), collection.version(), shape, candidates, null);
+    }
+
+    Key withBounds(long hash) {
+      return new Key(collection, version, shape, candidates, hash);
     }
   }
 
@@ -89,7 +95,8 @@ public final class PlanCache {
         .forEach(
             (key, entry) -> {
               if (key.collection().equals(collection.uuid())
-                  && key.version() == collection.version()) {
+                  && key.version() == collection.version()
+                  && key.bounds() == null) {
                 all.put(key.shape(), entry);
               }
             });

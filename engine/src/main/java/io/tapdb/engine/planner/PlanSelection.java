@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses among the candidate plans of one query: by a {@link PlanTrial} while its shape is being
- * learnt, and then by the {@link PlanCache}, which it keeps up to date.
+ * learnt, and then by the {@link PlanCache}, which it keeps up to date. Values for which the cached
+ * plan has been doubted are an <em>exception</em> to their shape, with an entry of their own.
  */
 public final class PlanSelection {
   private final PlanCache cache;
@@ -59,30 +60,50 @@ public final class PlanSelection {
    * @param takesOver gets each plan that replaces it while it runs
    */
   public QueryPlan toRun(ScanContext context, Consumer<Candidate> takesOver) {
-    PlanCache.Entry known = cache.get(key);
-    boolean learning = known == null || ReplanPolicy.isLearning(known.trials());
-    Outcome tried = learning ? PlanTrial.of(context).choose(candidates) : checked(known, context);
-    Candidate first;
-    ReplanPolicy policy;
-    if (tried == null) {
-      first = candidates.get(known.plan());
-      OrBranch.repeatChoices(first.rows(), known.branches().iterator());
-      policy = ReplanPolicy.trusted(candidates.size(), known.usualWaste());
-    } else {
-      first = tried.candidate();
-      policy = tried.policy(candidates.size());
-      if (learning || first != candidates.get(known.plan())) {
-        remember(first, tried.examined(), 1, usual -> usual);
-      }
+    PlanCache.Entry ofShape = cache.get(key);
+    if (ofShape == null || ReplanPolicy.isLearning(ofShape.trials())) {
+      Outcome best = PlanTrial.of(context).choose(candidates);
+      remember(key, best.candidate(), best.examined(), 1, usual -> usual);
+      PlanNode plan = watched(best.candidate(), policy(best), takesOver, teaches(key, true));
+      return QueryPlan.of(plan, false);
     }
-    ReplanningStage.Ending learn =
-        (last, examined, waste) ->
-            remember(
-                last,
-                examined,
-                0,
-                usual -> ReplanPolicy.usualAfter(candidates.size(), usual, waste, learning));
-    return new QueryPlan(watched(first, policy, takesOver, learn), List.of(), List.of(), !learning);
+    PlanCache.Key own = key.withBounds(BoundsHash.of(candidates));
+    PlanCache.Entry exception = cache.get(own);
+    if (exception != null) {
+      return trusted(exception, takesOver, teaches(own, false));
+    }
+    ReplanningStage.Ending teachesBoth = teaches(key, false).andThen(teaches(own, true));
+    Outcome checked = checked(ofShape, context);
+    if (checked == null) {
+      return trusted(ofShape, takesOver, teachesBoth);
+    }
+    if (checked.candidate() != candidates.get(ofShape.plan())) {
+      remember(key, checked.candidate(), checked.examined(), 0, usual -> usual);
+    }
+    ReplanningStage.Ending ending = checked.isFinished() ? teaches(key, false) : teachesBoth;
+    return QueryPlan.of(watched(checked.candidate(), policy(checked), takesOver, ending), true);
+  }
+
+  private QueryPlan trusted(
+      PlanCache.Entry known, Consumer<Candidate> takesOver, ReplanningStage.Ending ending) {
+    Candidate plan = candidates.get(known.plan());
+    OrBranch.repeatChoices(plan.rows(), known.branches().iterator());
+    ReplanPolicy policy = ReplanPolicy.trusted(candidates.size(), known.usualWaste());
+    return QueryPlan.of(watched(plan, policy, takesOver, ending), true);
+  }
+
+  private ReplanPolicy policy(Outcome tried) {
+    return tried.policy(candidates.size());
+  }
+
+  private ReplanningStage.Ending teaches(PlanCache.Key entry, boolean learning) {
+    return (last, examined, waste) ->
+        remember(
+            entry,
+            last,
+            examined,
+            0,
+            usual -> ReplanPolicy.usualAfter(candidates.size(), usual, waste, learning));
   }
 
   /** The outcome of the check of a cached scan; null for any other plan, or a short scan. */
@@ -121,8 +142,8 @@ public final class PlanSelection {
 
   private PlanNode explained(Outcome first) {
     AtomicReference<Candidate> last = new AtomicReference<>(first.candidate());
-    ReplanPolicy policy = first.policy(candidates.size());
-    PlanNode watched = watched(first.candidate(), policy, last::set, (plan, examined, waste) -> {});
+    PlanNode watched =
+        watched(first.candidate(), policy(first), last::set, (plan, examined, waste) -> {});
     return new PlanNode() {
       @Override
       public String stage() {
@@ -153,12 +174,13 @@ public final class PlanSelection {
     return first.skipLimit().over(inOrder, candidates.stream().anyMatch(Candidate::fetchesLate));
   }
 
-  private void remember(Candidate plan, long works, int trials, LongUnaryOperator usualWaste) {
+  private void remember(
+      PlanCache.Key entry, Candidate plan, long works, int trials, LongUnaryOperator usualWaste) {
     int place = candidates.stream().takeWhile(each -> each != plan).toList().size();
     List<String> branches = OrBranch.addChoices(plan.rows(), new ArrayList<>(0));
     Doc outline = outline(plan.rows());
     cache.update(
-        key,
+        entry,
         old ->
             new PlanCache.Entry(
                 place,

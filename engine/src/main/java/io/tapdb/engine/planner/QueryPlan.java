@@ -34,6 +34,11 @@ public record QueryPlan(
     return new QueryPlan(only.root(), List.of(), List.of(), false);
   }
 
+  /** A plan to run, whose rivals nobody is shown. */
+  static QueryPlan of(PlanNode root, boolean cached) {
+    return new QueryPlan(root, List.of(), List.of(), cached);
+  }
+
   /** The plan summary. */
   @Override
   public String toString() {

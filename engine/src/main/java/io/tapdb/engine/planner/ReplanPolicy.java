@@ -99,10 +99,11 @@ record ReplanPolicy(State state, int rivals, long limit, long probeAt) {
 
   /**
    * The usual waste of a shape after a run whose last plan, which no rival has beaten, has wasted
-   * so much. Once the shape is learnt, one odd run can raise it only a little.
+   * so much. Once the shape is learnt, one odd run can at most double it.
    */
   static long usualAfter(int plans, long usualWaste, long waste, boolean learning) {
-    return Math.max(usualWaste, learning ? waste : Math.min(waste, tolerated(plans, usualWaste)));
+    return Math.max(
+        usualWaste, learning ? waste : Math.min(waste, tolerated(plans, usualWaste) / 2));
   }
 
   /** Looks at a plan that has wasted so much. */

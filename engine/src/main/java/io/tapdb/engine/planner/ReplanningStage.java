@@ -32,6 +32,13 @@ final class ReplanningStage implements PlanNode {
   /** Learns from a run that was not left to the cache. */
   interface Ending {
     void ended(Candidate last, long examined, long waste);
+
+    default Ending andThen(Ending next) {
+      return (last, examined, waste) -> {
+        ended(last, examined, waste);
+        next.ended(last, examined, waste);
+      };
+    }
   }
 
   private final List<Candidate> candidates;

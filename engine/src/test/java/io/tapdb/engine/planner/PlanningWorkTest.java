@@ -86,6 +86,28 @@ class PlanningWorkTest {
   }
 
   @Test
+  void aJoinWhoseLookupsNeedDifferentPlansSettles() {
+    engine.update("{_id: {$gte: 1500}}", "{$set: {user: 1}}", true, false);
+    index("{user: 1}");
+    index("{at: 1}");
+    settles(
+        number ->
+            "{$match: {_id: {$lt: 4}}}, {$lookup: {from: 'c', let: {id: '$_id'}, as: 'j', pipeline:"
+                + " [{$match: {$expr: {$eq: ['$user', '$$id']}}}, {$sort: {at: -1}}, {$limit: 1}]}}");
+  }
+
+  @Test
+  void exportsOfTheLargestUserDoNotMakeWasteUsualForOthers() {
+    index("{user: 1}");
+    index("{at: 1}");
+    String rare = "{$match: {user: {$gte: %d, $lt: %d}, at: {$lt: %d}, f0: false}}";
+    settles(number -> rare.formatted(0, 2, 3000));
+    IntStream.range(0, 9).forEach(export -> run(rare.formatted(0, 250, 3000)));
+    ExaminedWork next = run(rare.formatted(0, 35, 1));
+    assertThat(next.keys + next.documents + next.tried).isLessThan(300);
+  }
+
+  @Test
   void theBranchesOfALongOrKeepTheirIndexes() {
     index("{user: 1}");
     index("{at: 1}");

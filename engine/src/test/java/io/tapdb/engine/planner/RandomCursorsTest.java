@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,8 @@ class RandomCursorsTest {
   private static final String[] REWRITTEN = {
     "{$expr: {$in: ['$s', [0, 1, 2]]}}", "{$nor: [{s: {$nin: [0, 1]}}]}"
   };
+
+  private static final Pattern BOUND = Pattern.compile("\\d\\d");
 
   private static final class Scene {
     private final RandomGenerator random;
@@ -129,6 +132,9 @@ class RandomCursorsTest {
 
     /** Unless it {@code followsMoves}, the cursor may miss a document that was updated. */
     private void check(String filter, String sort, boolean followsMoves) {
+      if (random.nextBoolean()) {
+        learnOtherValues(filter, sort);
+      }
       scan = TestEngine.query(filter).withHint(NATURAL);
       updated.clear();
       matchingVersions.clear();
@@ -147,6 +153,14 @@ class RandomCursorsTest {
         assertThat(found)
             .as(about)
             .isSortedAccordingTo(Comparator.comparing(order::keyOf, Arrays::compareUnsigned));
+      }
+    }
+
+    /** The cursor then begins with a trusted plan, which may have to give way between batches. */
+    private void learnOtherValues(String filter, String sort) {
+      String other = BOUND.matcher(filter).replaceAll(bound -> one("2", "50", "98"));
+      for (int run = 0; run < ReplanPolicy.LEARNING_RUNS; run++) {
+        engine.find(TestEngine.query(other).withSort(Json.parse(sort)));
       }
     }
 

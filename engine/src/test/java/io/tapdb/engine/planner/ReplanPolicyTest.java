@@ -52,9 +52,9 @@ class ReplanPolicyTest {
           # case                             | usual | waste   | learning | usual after
           the first runs teach any amount    | 10    | 5000    | true     | 5000
           a cheap run takes nothing back     | 5000  | 10      | true     | 5000
-          a later run raises it              | 100   | 300     | false    | 300
-          one huge export raises it fourfold | 100   | 9000000 | false    | 400
-          also from nothing                  | 0     | 9000000 | false    | 32
+          a later run raises it              | 100   | 150     | false    | 150
+          one huge export only doubles it    | 100   | 9000000 | false    | 200
+          also from nothing                  | 0     | 9000000 | false    | 16
           """)
   void aShapeLearns(String name, long usual, long waste, boolean learning, long after) {
     assertThat(ReplanPolicy.usualAfter(2, usual, waste, learning)).as(name).isEqualTo(after);

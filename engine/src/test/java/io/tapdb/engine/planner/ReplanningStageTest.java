@@ -99,6 +99,7 @@ class ReplanningStageTest {
       assertThat(small.documents).isEqualTo(6);
       assertThat(small.tried).isLessThan(800);
     }
+    assertThat(run("{shop: 0, state: 1}").tried).isZero();
     assertThat(run("{shop: 1, state: 0}").tried).isZero();
   }
 
