@@ -4,7 +4,7 @@
 #   docker build -f dist/Dockerfile -t tapdb .
 #   docker run -d --name tapdb --stop-timeout 300 -p 127.0.0.1:27017:27017 -v tapdb:/data tapdb
 # With target/packages in place of the dot, it takes the archive that ./tapdb package has made there on Linux.
-# Clients have to log in; docs/start/installing.md shows how to create the first user.
+# Clients have to log in; docs/start/container.md shows how to create the first user.
 
 # The directory may have the archives of several versions.
 ARG VERSION=0.9.0

@@ -43,78 +43,147 @@ nav:
   - Start:
       - docs/start/first-steps.md
       - docs/start/concepts.md
+      - docs/start/writes.md
+      - docs/start/reads.md
       - docs/start/guarantees.md
       - docs/start/supported-systems.md
       - docs/start/installing.md
-      - docs/start/migrating.md
-      - docs/start/from-dolphindb.md
-      - docs/start/from-nats-jetstream.md
+      - docs/start/container.md
+      - Coming from another database:
+          - docs/start/migrating.md
+          - docs/start/migrating-live.md
+          - docs/start/migrating-back.md
+          - docs/start/from-dolphindb.md
+          - docs/start/from-nats-jetstream.md
   - Use:
-      - docs/use/shell.md
-      - docs/use/driver.md
-      - docs/use/embedded.md
-      - docs/use/collections.md
-      - docs/use/indexes.md
-      - docs/use/transactions.md
-      - docs/use/change-streams.md
-      - docs/use/time-series.md
-      - docs/use/search.md
-      - docs/use/text-search.md
-      - docs/use/fusion.md
-      - docs/use/geospatial.md
-      - docs/use/collation.md
-      - docs/use/javascript.md
-      - docs/use/field-encryption.md
-      - docs/use/integrations.md
+      - Connect:
+          - docs/use/shell.md
+          - docs/use/import-export.md
+          - docs/use/driver.md
+          - docs/use/embedded.md
+          - docs/use/integrations.md
+      - Store:
+          - docs/use/collections.md
+          - docs/use/views.md
+          - docs/use/validation.md
+          - docs/use/retention.md
+          - docs/use/in-memory.md
+          - docs/use/time-series.md
+          - docs/use/field-encryption.md
+      - Query:
+          - docs/use/indexes.md
+          - docs/use/query-plans.md
+          - docs/use/transactions.md
+          - docs/use/change-streams.md
+          - docs/use/geospatial.md
+          - docs/use/collation.md
+          - docs/use/javascript.md
+      - Search:
+          - docs/use/search.md
+          - docs/use/text-search.md
+          - docs/use/fusion.md
   - Operate:
-      - docs/operate/production.md
-      - docs/operate/troubleshooting.md
-      - docs/operate/replica-set.md
-      - docs/operate/forming.md
-      - docs/operate/kubernetes.md
-      - docs/operate/kubernetes-access.md
-      - docs/operate/security.md
-      - docs/operate/users.md
-      - docs/operate/single-sign-on.md
-      - docs/operate/tls.md
-      - docs/operate/audit.md
-      - docs/operate/backup.md
-      - docs/operate/object-storage.md
-      - docs/operate/object-lock.md
-      - docs/operate/encryption.md
-      - docs/operate/copying.md
-      - docs/operate/operations.md
-      - docs/operate/failover.md
-      - docs/operate/syncing.md
-      - docs/operate/upgrading.md
-      - docs/operate/search.md
-      - docs/operate/damage.md
-      - docs/operate/disk-and-memory.md
-      - docs/operate/slow-queries.md
-      - docs/operate/logs.md
-      - docs/operate/console.md
-      - docs/operate/metrics.md
+      - Fix an incident:
+          - docs/operate/runbooks.md
+          - docs/operate/troubleshooting.md
+          - docs/operate/replace-machine.md
+          - docs/operate/point-in-time-recovery.md
+          - docs/operate/rollback.md
+          - docs/operate/damage.md
+          - docs/operate/disk-and-memory.md
+          - docs/operate/syncing.md
+      - Set up:
+          - docs/operate/production.md
+          - docs/operate/replica-set.md
+          - docs/operate/forming.md
+          - docs/operate/kubernetes.md
+          - docs/operate/kubernetes-access.md
+          - docs/operate/checklist.md
+      - Secure:
+          - docs/operate/security.md
+          - docs/operate/securing-a-running-set.md
+          - docs/operate/users.md
+          - docs/operate/single-sign-on.md
+          - docs/operate/tls.md
+          - docs/operate/member-authentication.md
+          - docs/operate/audit.md
+      - Back up and restore:
+          - docs/operate/backup.md
+          - docs/operate/restore.md
+          - docs/operate/recovery-drill.md
+          - docs/operate/object-storage.md
+          - docs/operate/object-lock.md
+          - docs/operate/encryption.md
+          - docs/operate/kubernetes-backups.md
+          - docs/operate/mongodump.md
+          - docs/operate/copying.md
+          - docs/operate/jobs.md
+      - Watch:
+          - docs/operate/console.md
+          - docs/operate/metrics.md
+          - docs/operate/slow-queries.md
+          - docs/operate/logs.md
+          - docs/operate/search.md
+      - Maintain:
+          - docs/operate/operations.md
+          - docs/operate/members.md
+          - docs/operate/failover.md
+          - docs/operate/upgrading.md
+          - docs/operate/definitions.md
   - Replicate:
       - docs/replicate/links.md
       - docs/replicate/cluster-replication.md
+      - docs/replicate/takeover.md
   - Reference:
-      - docs/reference/compatibility.md
-      - docs/reference/commands.md
-      - docs/reference/search-indexes.md
-      - docs/reference/search-operators.md
-      - docs/reference/configuration.md
-      - docs/reference/vector-search.md
-      - docs/reference/migrate.md
-      - docs/reference/privileges.md
-      - docs/reference/log-messages.md
-      - docs/reference/performance.md
-      - docs/reference/measurements.md
-      - docs/reference/glossary.md
+      - For applications:
+          - docs/reference/compatibility.md
+          - docs/reference/commands.md
+          - docs/reference/cursors.md
+          - docs/reference/query-planner.md
+          - docs/reference/query-statistics.md
+          - docs/reference/change-streams.md
+          - docs/reference/time-series.md
+          - docs/reference/search-indexes.md
+          - docs/reference/search-operators.md
+          - docs/reference/vector-search.md
+          - docs/reference/java-driver.md
+      - Tools:
+          - docs/reference/tools.md
+          - docs/reference/shell.md
+          - docs/reference/csv.md
+          - docs/reference/migrate.md
+          - docs/reference/backups.md
+          - docs/reference/backup-storage.md
+          - docs/reference/copies.md
+          - docs/reference/helm-chart.md
+      - Nodes and sets:
+          - docs/reference/configuration.md
+          - docs/reference/replica-sets.md
+          - docs/reference/healing.md
+          - docs/reference/data-directory.md
+          - docs/reference/search-index-upkeep.md
+          - docs/reference/links.md
+          - docs/reference/cluster-replication.md
+          - docs/reference/metrics.md
+          - docs/reference/log-messages.md
+      - Access:
+          - docs/reference/authentication.md
+          - docs/reference/single-sign-on.md
+          - docs/reference/roles.md
+          - docs/reference/privileges.md
+          - docs/reference/audit-events.md
+      - Figures and terms:
+          - docs/reference/performance.md
+          - docs/reference/measurements.md
+          - docs/reference/glossary.md
   - Contribute:
       - CONTRIBUTING.md
       - docs/contribute/developing.md
       - ARCHITECTURE.md
+      - docs/contribute/terms.md
       - docs/contribute/testing.md
+      - docs/contribute/simulator.md
+      - docs/contribute/process-tests.md
       - docs/contribute/testing-the-chart.md
       - docs/contribute/releasing.md
       - SECURITY.md

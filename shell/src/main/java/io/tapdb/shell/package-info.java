@@ -17,8 +17,8 @@
  *   <li>List it among the subcommands of {@code Main}.
  *   <li>Add its name to {@code list_commands} and {@code run_command} in the launcher, {@code
  *       dist/src/main/jvm/run.sh}.
- *   <li>Describe it and its options in {@code docs/use/shell.md}, and let {@code EveryCommandTest}
- *       run it from a package.
+ *   <li>Describe it and its options in {@code docs/reference/tools.md}, and let {@code
+ *       EveryCommandTest} run it from a package.
  * </ol>
  */
 package io.tapdb.shell;

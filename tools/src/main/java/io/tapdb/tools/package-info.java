@@ -19,8 +19,8 @@
  *       dist/src/main/jvm/run.sh}.
  *   <li>If it takes a password, also name it in {@code Main.connects}, and call {@code
  *       hide_passwords} in the launcher, as {@code become_backup_tool} does.
- *   <li>Describe it in {@code docs/use/shell.md}, and let {@code EveryCommandTest} run it from a
- *       package.
+ *   <li>Describe it in {@code docs/reference/tools.md}, and let {@code EveryCommandTest} run it
+ *       from a package.
  * </ol>
  */
 package io.tapdb.tools;
