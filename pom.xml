@@ -50,6 +50,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.fork>true</maven.compiler.fork>
     <dist.dir>${maven.multiModuleProjectDirectory}/target/dist</dist.dir>
 
     <!-- libraries in main code -->
@@ -846,7 +847,6 @@
           <version>3.16.0</version>
           <configuration>
             <release>${maven.compiler.release}</release>
-            <fork>true</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- processing: annotation processors claim only their own annotations; this-escape: flags builders that never escape; classfile: annotations that libraries leave out -->
@@ -1090,6 +1090,78 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+
+    <!--
+      The launcher's build. Its Maven runs on the JDK that compiles, so one compiler can serve all modules and warms up
+      once. It drops the steps for tests: one that is only skipped still downloads its plugin and the tests' libraries.
+    -->
+    <profile>
+      <id>launcher</id>
+      <activation>
+        <property>
+          <name>launcher</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.compiler.fork>false</maven.compiler.fork>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-test</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-jar-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-enforcer-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>layer</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.codehaus.mojo</groupId>
+              <artifactId>build-helper-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>node-tests</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
 

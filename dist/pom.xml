@@ -23,14 +23,6 @@
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-shell</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.tapdb</groupId>
-      <artifactId>tapdb-tools</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.tapdb</groupId>
-      <artifactId>tapdb-sim</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
@@ -67,25 +59,6 @@
               <outputFile>${dist.dir}/node.classpath</outputFile>
             </configuration>
           </execution>
-          <execution>
-            <!-- for the file NOTICE of the packages; it is not shipped -->
-            <id>licence-texts</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.cyclonedx</groupId>
-                  <artifactId>cyclonedx-core-java</artifactId>
-                  <version>${cyclonedx.version}</version>
-                  <destFileName>licence-texts.jar</destFileName>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${dist.dir}</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -99,6 +72,55 @@
   </build>
 
   <profiles>
+    <!-- Left out by -Dpartial, with which the launcher builds only a node and the shell. -->
+    <profile>
+      <id>all-tools</id>
+      <activation>
+        <property>
+          <name>!partial</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.tapdb</groupId>
+          <artifactId>tapdb-tools</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.tapdb</groupId>
+          <artifactId>tapdb-sim</artifactId>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- for the file NOTICE of the packages; it is not shipped -->
+                <id>licence-texts</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.cyclonedx</groupId>
+                      <artifactId>cyclonedx-core-java</artifactId>
+                      <version>${cyclonedx.version}</version>
+                      <destFileName>licence-texts.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${dist.dir}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- mvn verify -Pclients: mongosh and the Node driver on a set of three, if npm is there to fetch them. -->
     <profile>
       <id>clients</id>

@@ -21,4 +21,4 @@ fi
 # short-lived processes do not need the optimising compiler
 export TAPDB_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${TAPDB_JAVA_OPTS:-}"
 "$old/tapdb" shell --help >/dev/null
-"$new/tapdb" shell --help >/dev/null
+"$new/tapdb" build

@@ -191,17 +191,20 @@ rehearse_migration() {
 # Creates archives of the classes that a node and the tools load in a directory with jars. They only speed up starts;
 # without them, this fails.
 archive_classes() {
-  local directory=$1 node='' tool='' port='' name status=0
+  local directory=$1 node='' tool='' port='' name names=(node tools) status=0
   rm -rf "$directory/recording"
   mkdir "$directory/recording"
   if start_rehearsal "$directory"; then
     rehearse_shell "$directory" || rehearse_shell "$directory" || rm -f "$directory/recording/tools"
-    rehearse_backup "$directory" || rm -f "$directory/recording/backup"
-    rehearse_migration "$directory" || rm -f "$directory/recording/migrate"
+    if [[ ! -f $directory/partial ]]; then
+      names+=(backup migrate)
+      rehearse_backup "$directory" || rm -f "$directory/recording/backup"
+      rehearse_migration "$directory" || rm -f "$directory/recording/migrate"
+    fi
   fi
   kill "$node" 2>/dev/null || true
   wait "$node" || true
-  for name in node tools backup migrate; do
+  for name in "${names[@]}"; do
     mv "$directory/recording/$name" "$directory/$name-$java_version.jsa" 2>/dev/null || status=1
   done
   rm -rf "$directory/recording"

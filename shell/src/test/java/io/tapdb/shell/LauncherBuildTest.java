@@ -40,6 +40,7 @@ class LauncherBuildTest {
       for each; do [[ $each == -XX:ArchiveClassesAtExit=* ]] && archive=${each#*=}; done
       if [[ -z $archive ]]; then
         echo "$@"
+        [[ $* != *'Main demo' ]] || exec "$LAUNCHER" start
       elif [[ $* == *server.Main* ]]; then
         echo '{"msg": "Waiting for connections", "attr": {"port": 1}}'
         touch "$archive"
@@ -55,6 +56,7 @@ class LauncherBuildTest {
       """
       #!/bin/bash
       for each; do [[ $each == -Ddist.dir=* ]] && directory=${each#*=}; done
+      echo "$*" >>"$0.calls"
       echo '[INFO] Building TapDB dist 1.0 [1/1]'
       [[ -z ${ENDLESS:-} ]] || tail -f /dev/null
       if [[ $* == *embedded' -am'* ]]; then
@@ -127,6 +129,7 @@ class LauncherBuildTest {
     List<String> command = new ArrayList<>(before);
     command.addAll(
         List.of("env", "JAVA_HOME=" + java, "HOME=/none", "PATH=" + path + ":/usr/bin:/bin"));
+    command.add("LAUNCHER=" + root.resolve("tapdb"));
     command.addAll(List.of(settings));
     command.add(root.resolve("tapdb").toString());
     command.addAll(arguments);
@@ -144,6 +147,17 @@ class LauncherBuildTest {
     return run(List.of(), settings);
   }
 
+  private Run tapdb(String command) throws Exception {
+    arguments = List.of(command);
+    return run();
+  }
+
+  private List<String> archives() {
+    return Stream.of(root.resolve("target/dist/current").toFile().list())
+        .filter(name -> name.endsWith(".jsa"))
+        .toList();
+  }
+
   private void changeSources() throws IOException {
     FileTime later = FileTime.from(Instant.now().plusSeconds(60));
     Files.setLastModifiedTime(root.resolve("pom.xml"), later);
@@ -159,6 +173,34 @@ class LauncherBuildTest {
     assertThat(second.out())
         .isEqualTo(first.out())
         .contains("-XX:SharedArchiveFile=", "io.tapdb.shell.Main shell --quiet");
+  }
+
+  @Test
+  void eachCommandBuildsAndRecordsOnlyWhatItNeeds() throws Exception {
+    Path calls = path.resolve("mvn.calls");
+    assertThat(tapdb("demo").out()).contains("io.tapdb.server.Main");
+    assertThat(archives()).isEmpty();
+
+    assertThat(tapdb("start").out()).contains("node-21.jsa");
+    assertThat(archives()).containsOnly("node-21.jsa", "tools-21.jsa");
+    assertThat(Files.readAllLines(calls)).singleElement().asString().contains("-Dpartial");
+
+    assertThat(tapdb("backup").out()).contains("backup-21.jsa");
+    assertThat(Files.readAllLines(calls)).hasSize(2).last().asString().doesNotContain("-Dpartial");
+    for (String command : List.of("demo", "shell", "migrate", "sim", "build")) {
+      assertThat(tapdb(command).err()).as(command).isEmpty();
+    }
+  }
+
+  @Test
+  void aToolThatWasNotBuiltSaysWhatItsBuildNeeds() throws Exception {
+    tapdb("shell");
+    Files.delete(java.resolve("bin/javac"));
+
+    Run run = tapdb("backup");
+
+    assertThat(run.err()).startsWith("tapdb: no JDK 21 or later").hasLineCount(1);
+    assertThat(run.code()).isEqualTo(1);
   }
 
   @Test
@@ -210,10 +252,9 @@ class LauncherBuildTest {
 
   @Test
   void theLibraryIsAddedToABuildThatLacksIt() throws Exception {
-    run();
-    arguments = List.of("package");
+    tapdb("build");
 
-    assertThat(run().out()).startsWith("built while");
+    assertThat(tapdb("package").out()).startsWith("built while");
   }
 
   @Test
@@ -233,7 +274,7 @@ class LauncherBuildTest {
   void withoutMavenNoLibraryOfAnotherBuildIsPacked() throws Exception {
     Path left = Files.createDirectories(root.resolve("embedded/target"));
     Files.writeString(left.resolve("tapdb-embedded-1.0.jar"), "of another build");
-    run();
+    tapdb("build");
     // the system's own Maven may be on the path, so this is how it is missed
     program(path.resolve("startup"), "command() { [[ $2 != mvn ]] && builtin command \"$@\"; }");
     arguments = List.of("package");

@@ -19,7 +19,8 @@ final class Build {
         Path.of(
             System.getProperty("tapdb.build", PROJECT.resolve("target/dist/current").toString()));
     Assumptions.assumeTrue(
-        Files.isDirectory(build.resolve("lib")), "there are no jars; run ./tapdb build");
+        Files.isDirectory(build.resolve("lib")) && !Files.exists(build.resolve("partial")),
+        "jars are missing; run ./tapdb build");
     return build;
   }
 
