@@ -88,6 +88,14 @@ class LongQueriesTest {
   }
 
   @Test
+  @Tag("full")
+  void aGuessNeedsNoSortEvenIfOneWouldCostLessInAll() {
+    fill(40_000);
+    engine.createIndex("{key: {copy: 1}}");
+    assertThat(run(firstByAt("{copy: {$lt: 20000}}", 0), 20_000).sorts).isFalse();
+  }
+
+  @Test
   void documentsThatATrialOnlyCountsAreNoWork() {
     fill(2000);
     engine.createIndex("{key: {copy: 1}}");
