@@ -120,6 +120,14 @@ class PlanningWorkTest {
   }
 
   @Test
+  void aBranchKeepsAnIndexThatLooksLessPromising() {
+    index("{f0: 1}");
+    index("{at: 1}");
+    index("{user: 1}");
+    settles("{$match: {$or: [{f0: true, at: {$lt: %d}}, {user: 20}]}}"::formatted);
+  }
+
+  @Test
   void aDeepPageSettles() {
     index("{at: 1}");
     index("{f0: 1}");
