@@ -21,16 +21,15 @@ final class DocNames {
 
   static Set<String> today() throws IOException {
     Set<String> today = new TreeSet<>();
-    add("reference", "compatibility", WORKS, today);
-    add("reference", "configuration", ROW, today);
-    add("operate", "metrics", ROW, today);
+    add("compatibility", WORKS, today);
+    add("configuration", ROW, today);
+    add("metrics", ROW, today);
     return today;
   }
 
-  private static void add(String folder, String page, Pattern row, Set<String> today)
-      throws IOException {
+  private static void add(String page, Pattern row, Set<String> today) throws IOException {
     List<String> lines =
-        Files.readAllLines(Released.ROOT.resolve("docs/" + folder + "/" + page + ".md"));
+        Files.readAllLines(Released.ROOT.resolve("docs/reference/" + page + ".md"));
     String section = "";
     for (String line : lines) {
       if (row == WORKS && line.startsWith("## ")) {
