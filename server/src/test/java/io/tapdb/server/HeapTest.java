@@ -16,6 +16,7 @@ import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.SessionReply;
 import io.tapdb.proto.v1.SessionRequest;
 import io.tapdb.proto.v1.TapDbGrpc;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,9 +82,10 @@ class HeapTest {
   void aScanOfFiveMillionDocumentsGoesThroughADefaultHeap() throws Exception {
     try (ServerProcess large = ServerProcess.start("512m", directory.resolve("large"));
         RawClient reader = large.client()) {
-      reader.fill("c", 5_000_000, 200);
-      assertThat(reader.countStreamed("{find: 'c'}")).isEqualTo(5_000_000);
-      assertThat(reader.countStreamed("{find: 'c', sort: {n: 1}}")).isEqualTo(5_000_000);
+      int documents = Soak.scale(5_000_000, 2_500_000);
+      reader.fill("c", documents, 200);
+      assertThat(reader.countStreamed("{find: 'c'}")).isEqualTo(documents);
+      assertThat(reader.countStreamed("{find: 'c', sort: {n: 1}}")).isEqualTo(documents);
       large.terminate();
       assertThat(large.exitCode()).isZero();
     }

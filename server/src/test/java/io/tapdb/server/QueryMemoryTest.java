@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
+import io.tapdb.document.bson.Value;
 import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.TapDbGrpc;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QueryMemoryTest {
   private static final int EXCEEDED_MEMORY_LIMIT = 146;
   private static final int GROUPS = 1000;
+  private static final int ABOVE_THE_HEAP = 600_000;
   private static final String RANGE = "{$range: [0, {$add: ['$_id', 4000000]}]}";
 
   @TempDir Path directory;
@@ -39,7 +42,7 @@ class QueryMemoryTest {
   @Test
   @Tag("soak")
   void queriesOverTenTimesTheHeap() throws Exception {
-    check("512m", 5_200_000);
+    check("512m", Soak.scale(5_200_000, ABOVE_THE_HEAP));
   }
 
   private void check(String heap, int kilobytes) throws Exception {
@@ -50,7 +53,7 @@ class QueryMemoryTest {
       stagesSpill(client, kilobytes);
       largeValuesAreRefused(client);
       manyAtOnceEndWithAResultOrACode(client);
-      if (kilobytes > 1_000_000) {
+      if (kilobytes >= ABOVE_THE_HEAP) {
         whatCannotSpillIsRefused(client);
         largeDocumentsAreSorted(client);
       }
@@ -115,10 +118,25 @@ class QueryMemoryTest {
     }
   }
 
+  private static void insertMillionsOfNumbers(RawClient client) {
+    for (long first = 0; first < 5_200_000; first += 100_000) {
+      DocWriter insert = new DocWriter(2 << 20).put("insert", "numbers").openArray("documents");
+      insert.addOpen().openArray("n");
+      for (int i = 0; i < 100_000; i++) {
+        insert.add(Value.of(first + i));
+      }
+      client.ok(insert.close().close().close().build());
+    }
+  }
+
   private static void whatCannotSpillIsRefused(RawClient client) {
-    assertThat(client.run("{distinct: 'c', key: 'n'}").get("code").int32())
+    insertMillionsOfNumbers(client);
+    assertThat(client.run("{distinct: 'numbers', key: 'n'}").get("code").int32())
         .isIn(17217, EXCEEDED_MEMORY_LIMIT);
-    client.fails(EXCEEDED_MEMORY_LIMIT, aggregate("{$group: {_id: 1, all: {$addToSet: '$n'}}}"));
+    client.fails(
+        EXCEEDED_MEMORY_LIMIT,
+        "{aggregate: 'numbers', cursor: {}, pipeline: [{$unwind: '$n'},"
+            + " {$group: {_id: 1, all: {$addToSet: '$n'}}}]}");
     client.fails(
         40099,
         aggregate(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tapdb.sim.member.Durability;
 import io.tapdb.sim.report.Violation;
+import io.tapdb.testkit.Soak;
 import io.tapdb.testkit.TestLauncher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,10 +52,11 @@ class SimulationTest {
   @Test
   @Tag("soak")
   void nothingAcknowledgedIsLostInLongRuns() {
-    for (long seed = 1; seed <= SOAK_SEEDS; seed++) {
+    int seeds = Soak.scale(SOAK_SEEDS, 1);
+    for (long seed = 1; seed <= seeds; seed++) {
       Simulation.run(1_000_000 + seed, SOAK_STEPS);
     }
-    System.out.printf("sim: %d seeds of %d steps%n", SOAK_SEEDS, SOAK_STEPS);
+    System.out.printf("sim: %d seeds of %d steps%n", seeds, SOAK_STEPS);
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.tapdb.server.config.DataDirectory;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import io.tapdb.tools.backup.DirectoryDisk;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,7 +76,7 @@ class KilledBackupTest {
   @Tag("soak")
   @Timeout(3600)
   void fiftyRoundsWhileTheOplogIsFollowed() throws Exception {
-    run(3, Integer.getInteger("rounds", 50), true);
+    run(3, Integer.getInteger("rounds", Soak.scale(50, 6)), true);
   }
 
   private void run(int members, int rounds, boolean follows) throws Exception {

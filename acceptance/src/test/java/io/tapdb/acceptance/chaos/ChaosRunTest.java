@@ -3,6 +3,7 @@ package io.tapdb.acceptance.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.testkit.Soak;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,10 @@ class ChaosRunTest {
     return chaos.execute(arguments);
   }
 
+  private static String minutes(int full) {
+    return Double.toString(Soak.scale(full * 60, 30) / 60.0);
+  }
+
   @Test
   void aSetKeepsItsGuaranteesUnderFaults() {
     assertThat(run(SEED, "--minutes=0.25", "--shape=pss", "--auth")).isZero();
@@ -35,7 +40,7 @@ class ChaosRunTest {
   @Tag("soak")
   void linkedSetsAreEqualAfterAnHourOfFaults() {
     long seed = RandomGenerator.getDefault().nextLong(1, 1_000_000);
-    String minutes = "--minutes=" + System.getProperty("minutes", "60");
+    String minutes = "--minutes=" + System.getProperty("minutes", minutes(60));
     assertThat(run(seed, "--links", minutes, "--shape=pss", "--rate=40", "--peace=10")).isZero();
   }
 
@@ -44,9 +49,10 @@ class ChaosRunTest {
   void setsOfAllShapesKeepThemForAnHour() {
     RandomGenerator random = RandomGenerator.getDefault();
     long seed = random.nextLong(1, 1_000_000);
+    String minutes = "--minutes=" + minutes(20);
     for (SetKind kind : SetKind.values()) {
       String auth = "--auth=" + random.nextBoolean();
-      assertThat(run(seed, "--minutes=20", "--shape=" + kind, auth)).as("%s", kind).isZero();
+      assertThat(run(seed, minutes, "--shape=" + kind, auth)).as("%s", kind).isZero();
     }
   }
 }

@@ -7,6 +7,7 @@ import com.mongodb.client.MongoClient;
 import io.tapdb.acceptance.access.SecuredNodes;
 import io.tapdb.harness.node.ChildProcess;
 import io.tapdb.harness.set.TestCluster;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Large copies between real processes; {@code -Dcopy.megabytes} sets their size. */
 @Tag("soak")
 class LargeCopyTest {
-  private static final int MEGABYTES = Integer.getInteger("copy.megabytes", 2048);
+  private static final int MEGABYTES = Integer.getInteger("copy.megabytes", Soak.scale(2048, 1024));
   private static final int DOCUMENTS_PER_MEGABYTE = 256;
 
   @TempDir Path directory;

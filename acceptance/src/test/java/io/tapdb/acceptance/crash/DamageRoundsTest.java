@@ -12,6 +12,7 @@ import io.tapdb.driver.TapReadPreference;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -80,7 +81,7 @@ class DamageRoundsTest {
   @Test
   @Tag("soak")
   void manyRounds() throws Exception {
-    run(Integer.getInteger("rounds", 100));
+    run(Integer.getInteger("rounds", Soak.scale(100, 8)));
   }
 
   private void run(int rounds) throws Exception {

@@ -8,6 +8,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
 import io.tapdb.driver.TapReadConcern;
 import io.tapdb.harness.set.TestCluster;
+import io.tapdb.testkit.Soak;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class ExactlyOnceTest {
   @Test
   @Tag("soak")
   void twentyFailoversAreNotNoticed(TestCluster set) throws Exception {
-    failOver(set, 20);
+    failOver(set, Soak.scale(20, 6));
   }
 
   private static void failOver(TestCluster set, int rounds) throws Exception {

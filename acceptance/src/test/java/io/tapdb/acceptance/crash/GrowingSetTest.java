@@ -10,6 +10,7 @@ import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.SteadyWriter;
 import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ class GrowingSetTest {
   @Test
   @Tag("soak")
   void aMemberIsAddedToHalfAGigabyte() throws Exception {
-    addMember(500);
+    addMember(Soak.scale(500, 100));
   }
 
   private void addMember(int megabytes) throws Exception {

@@ -8,6 +8,7 @@ import io.tapdb.sim.model.Ledger;
 import io.tapdb.sim.model.StampedDocuments;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +53,7 @@ class KillTest {
   @Test
   @Tag("soak")
   void nothingAcknowledgedIsLostWhenTheProcessIsKilledFiftyTimes() throws Exception {
-    run(50, 4000);
+    run(Soak.scale(50, 8), 4000);
   }
 
   @Test

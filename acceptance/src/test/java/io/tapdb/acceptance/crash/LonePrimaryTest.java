@@ -13,6 +13,7 @@ import io.tapdb.harness.load.ClosedLoop;
 import io.tapdb.harness.load.LoadResult;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,10 @@ class LonePrimaryTest {
   @Test
   @Tag("soak")
   void writesGoOnForTenMinutes() throws Exception {
-    loseSecondary(600, 1 << 10, true);
+    int seconds = Soak.scale(600, 30);
+    // a shorter run needs larger documents to write more than the heap holds
+    int kilobytes = Math.min(8, Math.ceilDiv(600, seconds));
+    loseSecondary(seconds, kilobytes << 10, true);
   }
 
   private void loseSecondary(int seconds, int documentBytes, boolean comesBack) throws Exception {

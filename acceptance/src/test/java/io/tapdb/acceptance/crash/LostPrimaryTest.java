@@ -18,6 +18,7 @@ import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.SteadyWriter;
 import io.tapdb.harness.set.TestCluster;
 import io.tapdb.harness.set.WriteInterruptions;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -73,7 +74,7 @@ class LostPrimaryTest {
   @Tag("soak")
   void aSetOfDefaultSettingsLosesItsPrimaryTenTimes() throws Exception {
     try (TestCluster own = TestCluster.start(directory.resolve("own"), DEFAULT)) {
-      judge(PrimaryLoss.KILL, kill(own, 10));
+      judge(PrimaryLoss.KILL, kill(own, Soak.scale(10, 5)));
     }
   }
 
@@ -81,7 +82,7 @@ class LostPrimaryTest {
   @EnumSource(value = PrimaryLoss.class, mode = EnumSource.Mode.EXCLUDE, names = "KILL")
   @Tag("soak")
   void aSetOfDefaultSettingsIsSoonWrittenToAgain(PrimaryLoss loss) throws Exception {
-    double[] seconds = new double[10];
+    double[] seconds = new double[Soak.scale(10, 5)];
     try (TestCluster own = TestCluster.start(directory.resolve(loss.name()), DEFAULT);
         TapClient client = own.connect("");
         SteadyWriter writer = new SteadyWriter(client, "soon")) {

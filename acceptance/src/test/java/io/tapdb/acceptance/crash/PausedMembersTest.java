@@ -12,6 +12,7 @@ import io.tapdb.harness.load.ClosedLoop;
 import io.tapdb.harness.load.LoadResult;
 import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +49,7 @@ class PausedMembersTest {
   @Test
   @Tag("soak")
   void halfASecondCostsNoElectionInTenMinutes(TestCluster set) throws Exception {
-    pause(set, 600);
+    pause(set, Soak.scale(600, 30));
   }
 
   private void pause(TestCluster set, int seconds) throws Exception {

@@ -11,6 +11,7 @@ import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.SteadyWriter;
 import io.tapdb.harness.set.TestCluster;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +58,8 @@ class ResumedCopyTest {
   @Test
   @Tag("soak")
   void twoGigabytesAreCopiedOnceThoughEitherSideIsKilledNearTheEnd() throws Exception {
-    try (Scene scene = new Scene(2048, 400)) {
+    // the last tenth of the copy must last until the kill
+    try (Scene scene = new Scene(Soak.scale(2048, 640), Soak.scale(400, 125))) {
       scene.begin();
       scene.killNewcomerAt(0.9);
       scene.complete();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tapdb.harness.product.MongoDb;
 import io.tapdb.harness.product.ServerSet;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,7 @@ class CostsTest {
   @Test
   @Tag("soak")
   void anHourOfWorkloadsCostsNoMore() throws IOException {
-    Duration length = Duration.ofMinutes(Long.getLong("minutes", 60));
+    Duration length = Soak.searchTime();
     withServers(
         (comparison, node) -> search(comparison, length, Long.getLong("seeds", Long.MAX_VALUE)));
   }

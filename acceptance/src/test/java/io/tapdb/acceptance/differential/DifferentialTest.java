@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tapdb.harness.product.MongoDb;
 import io.tapdb.harness.product.ServerSet;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,16 +28,16 @@ class DifferentialTest {
   @Test
   @Tag("full")
   void twoMinutesOfScriptsGetTheSameAnswers() throws IOException {
-    run(Duration.ofMinutes(2), Long.getLong("seeds", Long.getLong("seed") == null ? SEEDS : 1));
+    run(1, Duration.ofMinutes(2), Long.getLong("seeds", Long.getLong("seed") == null ? SEEDS : 1));
   }
 
   @Test
   @Tag("soak")
   void anHourOfScriptsGetsTheSameAnswers() throws IOException {
-    run(Duration.ofMinutes(Long.getLong("minutes", 60)), Long.MAX_VALUE);
+    run(SEEDS + 1, Soak.searchTime(), Long.MAX_VALUE);
   }
 
-  private void run(Duration length, long maxSeeds) throws IOException {
+  private void run(long firstSeed, Duration length, long maxSeeds) throws IOException {
     assumeTrue(MongoDb.installed().isPresent(), MongoDb.MISSING);
     try (ServerSet mongod = Servers.mongod(directory);
         ServerSet node = Servers.node(directory);
@@ -44,7 +45,7 @@ class DifferentialTest {
         Player onNode = new Player(node.process(0).port())) {
       Search search = new Search(new Comparison(onMongod, onNode));
       boolean keepsGoing = Boolean.getBoolean("keepGoing");
-      long first = Long.getLong("seed", 1);
+      long first = Long.getLong("seed", firstSeed);
       long seed = first;
       long end = System.nanoTime() + length.toNanos();
       do {

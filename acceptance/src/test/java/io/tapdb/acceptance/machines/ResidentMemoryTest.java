@@ -10,6 +10,7 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.IndexOptions;
 import io.tapdb.harness.node.ChildProcess;
 import io.tapdb.harness.node.NodeUnderTest;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,8 +50,10 @@ class ResidentMemoryTest {
   @ValueSource(ints = {1024, 2048})
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void aNodeStaysWithinItsMemory(int megabytes) throws Exception {
+    // a tenth is still as much as the node's memory
+    int percent = Integer.getInteger("data.percent", Soak.scale(100, 10));
     // of a kilobyte each
-    int documents = megabytes * 1024 / 10 * Integer.getInteger("data.percent", 100);
+    int documents = megabytes * 1024 / 10 * percent;
     try (ControlGroup group = ControlGroup.of(megabytes);
         ChildProcess node = start(megabytes, group);
         MongoClient client = MongoClients.create("mongodb://127.0.0.1:" + node.port());

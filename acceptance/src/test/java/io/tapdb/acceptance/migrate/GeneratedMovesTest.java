@@ -4,6 +4,7 @@ package io.tapdb.acceptance.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.harness.product.Product;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,7 @@ class GeneratedMovesTest {
   @Test
   @Tag("soak")
   void anHourOfMovesEndsEqual() throws IOException, InterruptedException {
-    long end = System.nanoTime() + Duration.ofMinutes(Long.getLong("minutes", 60)).toNanos();
+    long end = System.nanoTime() + Soak.searchTime().toNanos();
     run(LongStream.iterate(Long.getLong("seed", 1), seed -> System.nanoTime() < end, n -> n + 1));
   }
 

@@ -8,6 +8,7 @@ import io.tapdb.harness.product.ServerSet;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,7 @@ class KilledMoveTest {
   @Test
   @Tag("soak")
   void fiftyKillsWithFailoversLoseAndRepeatNothing() throws IOException {
-    moves(10, 3, 2);
+    moves(Soak.scale(10, 2), 3, 2);
   }
 
   private void moves(int seeds, int members, int killsInPhase) throws IOException {

@@ -9,6 +9,7 @@ import io.tapdb.harness.migrate.Move;
 import io.tapdb.harness.node.ToolProcess;
 import io.tapdb.harness.product.Product;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.random.RandomGenerator;
@@ -34,7 +35,7 @@ class PlantedDifferencesTest {
   @Test
   @Tag("soak")
   void amongAMillionDocuments() throws IOException, InterruptedException {
-    plantAmong(1_000_000);
+    plantAmong(Soak.scale(100, 10) * BATCH);
   }
 
   private void plantAmong(int documents) throws IOException, InterruptedException {

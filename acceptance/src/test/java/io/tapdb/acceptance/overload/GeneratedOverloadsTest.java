@@ -7,6 +7,7 @@ import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.harness.set.NodeCpu.Times;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
+import io.tapdb.testkit.Soak;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ class GeneratedOverloadsTest {
   private static final SetShape SHAPE =
       SetShape.of(3).withHeap(512).withParameter("javascriptEnabled", true);
   private static final long MAX_DISK_BYTES = 12L << 30;
+  private static final int FEW_ROUNDS = 12;
 
   /** Commands that the grammar lacks on purpose. */
   private static final Set<String> LEFT_OUT =
@@ -82,16 +84,17 @@ class GeneratedOverloadsTest {
   @Test
   @Tag("release")
   void aMinuteOfGeneratedRequestsHarmsNoMember() throws IOException {
-    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), Duration.ofMinutes(1), 12);
+    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), 1, Duration.ofMinutes(1), FEW_ROUNDS);
   }
 
   @Test
   @Tag("soak")
   void anHourOfGeneratedRequestsHarmsNoMember() throws IOException {
-    run(SHAPE, Duration.ofMinutes(Long.getLong("minutes", 60)), Integer.MAX_VALUE);
+    run(SHAPE, FEW_ROUNDS + 1, Soak.searchTime(), Integer.MAX_VALUE);
   }
 
-  private void run(SetShape shape, Duration length, int maxRounds) throws IOException {
+  private void run(SetShape shape, long firstSeed, Duration length, int maxRounds)
+      throws IOException {
     try (TestCluster started =
         TestCluster.start(directory, Operator.reportingFullHeaps(shape, directory))) {
       set = started;
@@ -100,7 +103,7 @@ class GeneratedOverloadsTest {
       set.awaitHealthy();
       checkCommandsAreCovered();
       members.get(primary).prepare(Round.DATA);
-      long first = Long.getLong("seed", 1);
+      long first = Long.getLong("seed", firstSeed);
       long seed = first;
       long end = System.nanoTime() + length.toNanos();
       try (Bystander bystander = new Bystander(members.get(primary).port(), () -> Times.NONE)) {

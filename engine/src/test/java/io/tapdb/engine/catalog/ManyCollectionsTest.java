@@ -12,6 +12,7 @@ import io.tapdb.engine.CatalogChanges;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.write.WriteListener;
+import io.tapdb.testkit.Soak;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,7 +34,7 @@ class ManyCollectionsTest {
   @Test
   @Tag("soak")
   void aCollectionAmongAHundredThousandCostsAtMostTwiceAsMuchAsAmongAThousand() {
-    assertAtMostTwice(1000, 100_000);
+    assertAtMostTwice(1000, Soak.scale(100_000, 10_000));
   }
 
   private static void assertAtMostTwice(int few, int many) {

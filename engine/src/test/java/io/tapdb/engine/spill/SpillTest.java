@@ -4,6 +4,7 @@ package io.tapdb.engine.spill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.engine.store.io.RocksSpillStore;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,9 +44,10 @@ class SpillTest {
   @Test
   @Tag("soak")
   void twoGigabytesOfVersionsFitAHeapOfFiveHundredTwelve() throws Exception {
-    String output = run(512, 2047, "flush");
+    int megabytes = Soak.scale(2047, 1024);
+    String output = run(512, megabytes, "flush");
     System.out.print(output);
-    assertThat(output).contains("spilled 2047 MB");
+    assertThat(output).contains("spilled " + megabytes + " MB");
   }
 
   private String run(int heapMegabytes, int megabytes, String... more)

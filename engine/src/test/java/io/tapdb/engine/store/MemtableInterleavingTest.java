@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.engine.Interleavings;
 import io.tapdb.engine.Interleavings.Scenario;
 import io.tapdb.testkit.Mutant;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +40,7 @@ class MemtableInterleavingTest {
   @Test
   @Tag("soak")
   void readersSeeWhatWasPublishedUnderManySchedules() throws Exception {
-    Interleavings.check(1000, SCENARIOS);
+    Interleavings.check(Soak.scale(1000, 2 * SCHEDULES), SCENARIOS);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.tapdb.engine.Interleavings;
 import io.tapdb.engine.Interleavings.Scenario;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Mutant;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class ViewInterleavingTest {
   @Test
   @Tag("soak")
   void aViewIsFreedOnceAndAfterItsLastReaderUnderManySchedules() throws Exception {
-    Interleavings.check(1500, SCENARIOS);
+    Interleavings.check(Soak.scale(1500, 2 * SCHEDULES), SCENARIOS);
   }
 
   @Test

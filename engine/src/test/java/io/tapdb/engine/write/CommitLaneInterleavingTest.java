@@ -13,6 +13,7 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Mutant;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class CommitLaneInterleavingTest {
   @Test
   @Tag("soak")
   void everyItemIsDoneOnceAndAloneUnderManySchedules() throws Exception {
-    Interleavings.check(2000, SCENARIOS);
+    Interleavings.check(Soak.scale(2000, 2 * SCHEDULES), SCENARIOS);
   }
 
   @Test

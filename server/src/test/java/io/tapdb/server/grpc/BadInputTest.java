@@ -20,6 +20,7 @@ import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
 import io.tapdb.testkit.Eventually;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BadInputTest {
   private static final int SHORT_SEEDS = 80;
   private static final int REQUESTS_PER_SEED = 60;
-  private static final long SOAK_MINUTES = 10;
+  private static final int SOAK_SECONDS = 600;
   private static final int INTERNAL_ERROR = 1;
 
   /** Text that would reveal the implementation: packages, stack traces, exception names. */
@@ -88,7 +89,7 @@ class BadInputTest {
   @Test
   @Tag("soak")
   void everyBadRequestGetsAnAnswerForTenMinutes() throws Exception {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(SOAK_MINUTES);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Soak.scale(SOAK_SECONDS, 30));
     for (long seed = 1_000_000; System.nanoTime() < end; seed++) {
       try {
         round(Seeds.random(seed));

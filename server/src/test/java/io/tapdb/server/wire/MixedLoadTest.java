@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class MixedLoadTest {
   @Test
   @Tag("soak")
   void aThousandConnectionsOfBothKindsAreServedAlikeForAMinute() throws Exception {
-    run(60);
+    run(Soak.scale(60, 15));
   }
 
   private void run(int seconds) throws Exception {

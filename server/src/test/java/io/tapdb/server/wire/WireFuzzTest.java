@@ -13,6 +13,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.server.RunningServer;
 import io.tapdb.testkit.Seeds;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random and damaged messages, while other clients use the same node. */
 class WireFuzzTest {
   private static final long SHORT_SECONDS = 3;
-  private static final long SOAK_SECONDS = 600;
+  private static final int SOAK_SECONDS = 600;
   private static final long LEAK_BYTES = 64L << 20;
 
   private static final String[] COMMANDS = {
@@ -52,7 +53,7 @@ class WireFuzzTest {
   @Test
   @Tag("soak")
   void noBytesDisturbOthersForTenMinutes() throws Exception {
-    run(SOAK_SECONDS);
+    run(Soak.scale(SOAK_SECONDS, 30));
   }
 
   private void run(long seconds) throws Exception {

@@ -7,6 +7,7 @@ import io.tapdb.driver.TapClient;
 import io.tapdb.shell.TestOutput;
 import io.tapdb.shell.ToolRun;
 import io.tapdb.shell.demo.TestNode;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -252,7 +253,7 @@ class ClusterReplicationPageTest {
     // a soak runs without the tests before this one
     replica.await("attempt(status).tasks?.length > 0");
     grantTheRight();
-    runExample(5000);
+    runExample(Soak.scale(5000, 500));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.tapdb.election.VoteRules;
 import io.tapdb.election.Voter;
 import io.tapdb.election.core.VotingRule;
 import io.tapdb.sim.report.Coverage;
+import io.tapdb.testkit.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,7 @@ class ElectionSimulationTest {
   @Test
   @Tag("soak")
   void electionsAreSafeAndEndInManySeeds() {
-    System.out.println("sim: many elections: " + run(10_000, SOAK_SEEDS));
+    System.out.println("sim: many elections: " + run(10_000, Soak.scale(SOAK_SEEDS, SEEDS)));
   }
 
   private static Coverage run(int first, int seeds) {

@@ -9,6 +9,7 @@ import io.tapdb.election.forming.FoundingRule;
 import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.report.Violation;
 import io.tapdb.sim.set.SetSimulation;
+import io.tapdb.testkit.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class FormingSimulationTest {
   @Test
   @Tag("soak")
   void oneSetFormsInManyRuns() {
-    run(500, FoundingRule.SOUND);
+    run(Soak.scale(500, 36), FoundingRule.SOUND);
   }
 
   @Test

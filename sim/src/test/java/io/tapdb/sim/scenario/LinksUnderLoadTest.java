@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Numbers;
+import io.tapdb.testkit.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -82,7 +83,7 @@ class LinksUnderLoadTest {
   @Test
   @Tag("soak")
   void aPrimaryThatStepsDownAtFullSize() {
-    gatherThroughStepDowns(50_000);
+    gatherThroughStepDowns(Soak.scale(50_000, 10_000));
   }
 
   private static void gatherThroughStepDowns(int inserts) {
@@ -107,7 +108,7 @@ class LinksUnderLoadTest {
   @Test
   @Tag("soak")
   void eachTaskIsAppliedOnceAtFullSize() {
-    replicateThroughKills(200_000);
+    replicateThroughKills(Soak.scale(200_000, 20_000));
   }
 
   private static void replicateThroughKills(int operations) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.report.Violation;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,6 @@ class SetSimulationTest {
   private static final int MIN_OPERATIONS = 100;
   private static final int MIN_FAULTS = 5;
   private static final int THREADS = 2;
-  private static final long SOAK_NANOS = 3_600_000_000_000L;
 
   @Test
   void aSetKeepsItsPromises() throws Exception {
@@ -136,17 +136,18 @@ class SetSimulationTest {
 
   static void runForAnHour(LongFunction<SetSimulation.Settings> settings)
       throws InterruptedException {
-    long end = System.nanoTime() + SOAK_NANOS;
+    long end = System.nanoTime() + Soak.searchTime().toNanos();
+    int batch = Soak.scale(50, 10);
     Coverage total = new Coverage();
     long seed = 1_000_000;
     while (System.nanoTime() < end) {
       List<Long> next = new ArrayList<>();
-      for (int i = 0; i < 50; i++) {
+      for (int i = 0; i < batch; i++) {
         next.add(++seed);
       }
       run(next, settings).forEach(outcome -> total.add(outcome.coverage()));
     }
-    System.out.printf("sim: %d seeds of a set in an hour: %s%n", seed - 1_000_000, total);
+    System.out.printf("sim: %d seeds of a set: %s%n", seed - 1_000_000, total);
   }
 
   static List<SetSimulation.Outcome> run(

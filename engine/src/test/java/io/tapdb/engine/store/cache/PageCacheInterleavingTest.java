@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.engine.Interleavings;
 import io.tapdb.testkit.Mutant;
+import io.tapdb.testkit.Soak;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,7 @@ class PageCacheInterleavingTest {
   @Test
   @Tag("soak")
   void readsShowTheirSnapshotsInAllScenarios() throws Exception {
-    Interleavings.check(SOAK_SCHEDULES, getClass().getDeclaredClasses());
+    Interleavings.check(Soak.scale(SOAK_SCHEDULES, SCHEDULES), getClass().getDeclaredClasses());
   }
 
   /** The fault shows only if threads switch between the validation and one off-heap read. */
