@@ -10,6 +10,8 @@ public enum Wait {
   COMMIT(""),
   /** The end of a transaction that has written the same documents. */
   TRANSACTION("transaction"),
+  /** Its turn among costly writes that keep changing the same documents. */
+  CONFLICT(""),
   /** The memory that other writes hold, or that a flush frees. */
   MEMORY("memory"),
   /** The sync of this node's oplog. */

@@ -204,7 +204,7 @@ public final class OperationRows {
     if (operation.flow().isWaiting()) {
       return "flowControl";
     }
-    if (wait != Wait.COMMIT) {
+    if (wait != Wait.COMMIT && wait != Wait.CONFLICT) {
       return wait.shown();
     }
     return Stream.of(WriteStop.FSYNC_LOCKED, WriteStop.DISK_FULL, WriteStop.DISK_STALLED)

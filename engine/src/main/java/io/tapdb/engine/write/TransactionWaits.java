@@ -81,6 +81,7 @@ final class TransactionWaits {
       statement.operation().waitsFor(Wait.TRANSACTION);
       intents.await(holder, statement);
     } else {
+      statement.operation().waitsFor(Wait.CONFLICT);
       lane.reservations().await(reservation, statement);
     }
     statement.park();

@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Wait;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
@@ -116,6 +117,7 @@ final class WriteProcessor {
   private boolean awaitsReservation(WriteJob<?> job) {
     WriteReservation reservation = reservations.blocking(job, job.planned.writes());
     if (reservation != null) {
+      job.task.operation().waitsFor(Wait.CONFLICT);
       reservations.await(reservation, job);
       job.returnClaim();
     }

@@ -6,6 +6,7 @@ import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Operation;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.Wait;
 import io.tapdb.document.WorkMeter;
 
 /** The request of a client, which a test can kill, and overtake between its plan and the lane. */
@@ -14,6 +15,7 @@ final class TestRequest implements Operation {
   private final Reservation memory;
   private Runnable afterPlan = () -> {};
   private int checksLeft = Integer.MAX_VALUE;
+  Wait awaited = Wait.NOTHING;
 
   TestRequest() {
     this.memory = Reservation.UNCOUNTED;
@@ -54,6 +56,11 @@ final class TestRequest implements Operation {
   @Override
   public void planned() {
     afterPlan.run();
+  }
+
+  @Override
+  public void waitsFor(Wait what) {
+    awaited = what;
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
+import io.tapdb.document.Wait;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -107,6 +108,22 @@ class WriteReservationsTest {
     assertThat(costly.answer).isEqualTo(3);
     assertThat(same.answer).isEqualTo(4);
     assertThat(completePlans).isEqualTo(3);
+  }
+
+  @Test
+  void thoseThatWaitForItReportAConflict() {
+    costlyWithReservation(new TestRequest());
+    TestRequest write = new TestRequest();
+    TestRequest statement = new TestRequest();
+    TestRequest other = new TestRequest();
+    Transaction open = begin();
+    scene.submit(increment(1, 0, write));
+    in(open, increment(1, 0, statement));
+    scene.submit(increment(2, 0, other));
+    assertThat(List.of(write.awaited, statement.awaited, other.awaited))
+        .containsExactly(Wait.CONFLICT, Wait.CONFLICT, Wait.NOTHING);
+    scene.runPlanners();
+    commit(open);
   }
 
   @Test
