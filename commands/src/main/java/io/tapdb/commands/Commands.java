@@ -226,6 +226,9 @@ public final class Commands {
     List<ServerStatusCommand.Section> sections =
         new ArrayList<>(
             StatusSections.of(node, table, transactions, collectionLinks, backups, store));
+    sections.add(new ServerStatusCommand.Section("machine", true, history.load()::writeMachine));
+    sections.add(
+        new ServerStatusCommand.Section("slowRequests", true, history.load()::writeSlowRequests));
     sections.add(
         new ServerStatusCommand.Section(
             "jobs", false, into -> history.jobs().write(node.clock().millis(), into)));

@@ -9,6 +9,7 @@ import io.tapdb.commands.replset.ReplSetHealthCommand;
 import io.tapdb.links.report.LinkHealth;
 import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.health.Exposure;
+import io.tapdb.replica.load.LoadWatch;
 import io.tapdb.replica.node.NodeContext;
 import java.util.Optional;
 
@@ -16,7 +17,8 @@ import java.util.Optional;
 final class HealthAssembly {
   private HealthAssembly() {}
 
-  static Command command(NodeContext node, LinkHealth links, Comparison comparison) {
+  static Command command(
+      NodeContext node, LinkHealth links, Comparison comparison, LoadWatch load) {
     SymptomsProbe symptoms =
         new SymptomsProbe(
             node.member(),
@@ -27,7 +29,13 @@ final class HealthAssembly {
             node.clock());
     HealthCheck check =
         new HealthCheck(
-            symptoms, node.member(), node.data(), node.concerns(), node.access(), node.process());
+            symptoms,
+            node.member(),
+            node.data(),
+            node.concerns(),
+            node.access(),
+            node.process(),
+            load);
     return new ReplSetHealthCommand(
         node.member(), node.workers(), check, links, comparison, node.peers());
   }

@@ -16,6 +16,7 @@ import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.periodic.PeriodicTask;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.RunningOperation;
+import io.tapdb.replica.slow.Delays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
@@ -88,6 +89,7 @@ final class Housekeeping {
         new StoreAccounting(data, context.operations().memory(), context.counters());
     UserDirectoryRefresh users =
         new UserDirectoryRefresh(context.access().directory(), ports.workers());
+    Delays delays = context.requestHooks().slow().delays();
     repeat(
         STOPPED_SWEEP_MILLIS,
         () -> {
@@ -97,6 +99,9 @@ final class Housekeeping {
                 search.tick(data.engine().search());
                 store.tick();
                 data.maintenance().stall().look();
+                delays.noteLane(
+                    context.requestHooks().writeLock().count() > 0,
+                    data.engine().maintenance().waitsForRoom());
               });
           context.member().reviewSearch();
           users.tick();

@@ -98,7 +98,7 @@ public final class ReplicaNode implements AutoCloseable {
     commands.add(new ReplSetCompareCommand(context.member(), comparison));
     commands.add(new CompareRangeCommand(comparison));
     commands.add(new CompareResultsCommand(comparison));
-    commands.add(HealthAssembly.command(context, links.health(), comparison));
+    commands.add(HealthAssembly.command(context, links.health(), comparison, history.load()));
     links.reports().addLinks(jobs.clones()::report);
     this.dispatcher = DispatcherAssembly.of(context, commands);
     commands.add(new ForwardedAggregateCommand(context.access(), context.operations(), dispatcher));

@@ -4,6 +4,7 @@ package io.tapdb.replica;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.SyncListener;
 import io.tapdb.oplog.io.Committer;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.Workers;
@@ -60,8 +61,9 @@ public final class RealThreads implements Workers, NodePorts.Threads {
   }
 
   @Override
-  public Background committer(Oplog oplog, Consumer<OpTime> onDurable, Consumer<Throwable> fault) {
-    Committer committer = new Committer(oplog, onDurable, fault);
+  public Background committer(
+      Oplog oplog, SyncListener syncs, Consumer<OpTime> onDurable, Consumer<Throwable> fault) {
+    Committer committer = new Committer(oplog, syncs, onDurable, fault);
     return new Background() {
       @Override
       public void wake() {

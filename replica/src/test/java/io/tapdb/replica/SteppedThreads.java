@@ -4,6 +4,7 @@ package io.tapdb.replica;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.SyncListener;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.Workers;
 import java.io.IOException;
@@ -172,7 +173,7 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
 
   @Override
   public Background committer(
-      Oplog oplog, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
+      Oplog oplog, SyncListener syncs, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
     commit =
         () -> {
           try {

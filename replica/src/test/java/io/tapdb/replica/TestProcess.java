@@ -5,13 +5,16 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.election.core.Event;
 import io.tapdb.replica.port.AuditTrail;
+import io.tapdb.replica.port.Machine;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.ProcessFacts;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -21,10 +24,26 @@ public final class TestProcess implements ProcessFacts, NodeLog {
   private final AtomicInteger rotations = new AtomicInteger();
   private volatile Integer exitCode;
   private final List<Doc> audited = new CopyOnWriteArrayList<>();
+  private final Map<Machine.Figure, Long> figures = new ConcurrentHashMap<>();
   private AuditTrail trail;
   private volatile boolean isAuditDiskFull;
   private String publicAddresses;
   private volatile ZoneId zone = ZoneOffset.UTC;
+
+  /** The figures of its machine, for the test to change; at first it has none. */
+  public Map<Machine.Figure, Long> figures() {
+    return figures;
+  }
+
+  @Override
+  public Machine machine() {
+    return () -> Map.copyOf(figures);
+  }
+
+  @Override
+  public Optional<Usage> usage() {
+    return figures.isEmpty() ? Optional.empty() : Optional.of(new Usage(0, 2, 0));
+  }
 
   /** Moves the machine to another time zone. */
   public void zone(ZoneId other) {

@@ -16,6 +16,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Finding;
+import io.tapdb.replica.load.LoadWatch;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.SetView;
@@ -30,6 +31,7 @@ public final class HealthCheck {
   private final Concerns concerns;
   private final AccessControl access;
   private final ProcessFacts process;
+  private final LoadWatch load;
 
   public HealthCheck(
       SymptomsProbe symptoms,
@@ -37,13 +39,15 @@ public final class HealthCheck {
       NodeData data,
       Concerns concerns,
       AccessControl access,
-      ProcessFacts process) {
+      ProcessFacts process,
+      LoadWatch load) {
     this.symptoms = symptoms;
     this.member = member;
     this.data = data;
     this.concerns = concerns;
     this.access = access;
     this.process = process;
+    this.load = load;
   }
 
   /**
@@ -70,6 +74,8 @@ public final class HealthCheck {
     Exposure.of(access.settings(), member.isInSet(), process)
         .map(Exposure::finding)
         .ifPresent(warnings::add);
+    // no problem: what waits for a healthy set must not also wait for a fast one
+    load.finding().map(slow -> ofThisMember(slow, view)).ifPresent(warnings::add);
     warnings.addAll(IssuerFindings.of(access.settings()));
     warnings.addAll(compared.warnings());
     warnings.addAll(SearchFindings.of(data.engine().search().summary()));
@@ -78,6 +84,13 @@ public final class HealthCheck {
     findings.replaceAll(remedies::addTo);
     warnings.replaceAll(remedies::addTo);
     return HealthReport.of(findings, warnings, view.state() == MemberState.PRIMARY);
+  }
+
+  /** Names this member, so that a secondary shows its primary's finding beside its own. */
+  private Finding ofThisMember(Finding finding, SetView view) {
+    String host = view.self().map(self -> self.host().toString()).orElseGet(process::hostAndPort);
+    DocWriter numbers = new DocWriter().put("host", host).copyAll(finding.numbers());
+    return new Finding(finding.problem(), finding.text(), numbers.build(), finding.command());
   }
 
   private void checkDefaultConcern(List<Finding> into) {

@@ -4,6 +4,7 @@ package io.tapdb.oplog.io;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.SyncListener;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,6 +25,7 @@ public final class Committer implements AutoCloseable {
   private static final long FULL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Oplog oplog;
+  private final SyncListener syncs;
   private final Consumer<OpTime> onDurable;
   private final Consumer<Throwable> onFault;
   private final Thread thread;
@@ -36,8 +38,10 @@ public final class Committer implements AutoCloseable {
    * @param onDurable called on this thread after each fsync with the newest durable entry
    * @param onFault called once when the disk has failed
    */
-  public Committer(Oplog oplog, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
+  public Committer(
+      Oplog oplog, SyncListener syncs, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
     this.oplog = oplog;
+    this.syncs = syncs;
     this.onDurable = onDurable;
     this.onFault = onFault;
     this.thread = Thread.ofPlatform().name("oplog-committer").daemon().unstarted(this::run);
@@ -64,7 +68,7 @@ public final class Committer implements AutoCloseable {
   @SuppressWarnings("ThreadPriorityCheck")
   private void commit() throws IOException {
     try {
-      if (oplog.commit()) {
+      if (sync()) {
         onDurable.accept(oplog.durable());
         // with few cores this lets ready writers append before the next fsync
         Thread.yield();
@@ -73,6 +77,17 @@ public final class Committer implements AutoCloseable {
       }
     } catch (DiskFullException full) {
       LockSupport.parkNanos(FULL_NANOS);
+    }
+  }
+
+  private boolean sync() throws IOException {
+    boolean synced = false;
+    syncs.began();
+    try {
+      synced = oplog.commit();
+      return synced;
+    } finally {
+      syncs.ended(synced);
     }
   }
 

@@ -7,9 +7,12 @@ import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSettings;
+import io.tapdb.oplog.SyncListener;
 import io.tapdb.testkit.Eventually;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,8 @@ class CommitterTest {
   @Test
   void everyAppendBecomesDurableAndIsReported() throws Exception {
     Oplog oplog = open();
-    try (Committer committer = new Committer(oplog, this::tell, fault::complete)) {
+    try (Committer committer =
+        new Committer(oplog, SyncListener.NONE, this::tell, fault::complete)) {
       for (int i = 1; i <= 200; i++) {
         OpTime opTime = OpTime.of(i, 1, 1);
         oplog.append(opTime, new byte[10]);
@@ -47,10 +51,38 @@ class CommitterTest {
   }
 
   @Test
+  void aSyncHasEndedForItsListenerBeforeItIsReported() throws Exception {
+    Oplog oplog = open();
+    List<String> heard = new CopyOnWriteArrayList<>();
+    SyncListener listener =
+        new SyncListener() {
+          @Override
+          public void began() {
+            heard.add("began at " + oplog.durable());
+          }
+
+          @Override
+          public void ended(boolean synced) {
+            heard.add((synced ? "synced to " : "nothing after ") + oplog.durable());
+          }
+        };
+    OpTime entry = OpTime.of(1, 1, 1);
+    try (Committer committer = new Committer(oplog, listener, this::tell, fault::complete)) {
+      oplog.append(entry, new byte[10]);
+      committer.wake();
+      assertThat(reported.poll(10, TimeUnit.SECONDS)).isEqualTo(entry);
+      assertThat(List.copyOf(heard))
+          .containsSequence("began at " + OpTime.NULL, "synced to " + entry);
+    }
+    assertThat(heard).filteredOn(each -> each.startsWith("synced")).hasSize(1);
+  }
+
+  @Test
   void appendsDuringAForceShareTheNextOne() throws Exception {
     Oplog oplog = open();
     int before = disk.forces();
-    try (Committer committer = new Committer(oplog, this::tell, fault::complete)) {
+    try (Committer committer =
+        new Committer(oplog, SyncListener.NONE, this::tell, fault::complete)) {
       oplog.append(OpTime.of(1, 1, 1), new byte[10]);
       committer.wake();
       // the committer is still reporting the first entry while the others are appended
@@ -69,7 +101,8 @@ class CommitterTest {
   void aFailingDiskGoesToTheFaultHandler() throws Exception {
     Oplog oplog = open();
     disk.failAfter(0);
-    try (Committer committer = new Committer(oplog, this::tell, fault::complete)) {
+    try (Committer committer =
+        new Committer(oplog, SyncListener.NONE, this::tell, fault::complete)) {
       oplog.append(OpTime.of(1, 1, 1), new byte[10]);
       committer.wake();
       assertThat(fault.get(10, TimeUnit.SECONDS)).isInstanceOf(IOException.class);

@@ -51,6 +51,7 @@ public final class NodeData {
   private final RequiredLevels levels;
   private final MemoryTables memory;
   private final NodeSearch search;
+  private final SyncTimes syncs;
   private final DamageRecord damage;
   private final DamageState damageState = new DamageState();
   private final PendingReopen pendingReopen;
@@ -83,6 +84,7 @@ public final class NodeData {
     this.ports = ports;
     this.settings = settings;
     this.files = files;
+    this.syncs = new SyncTimes(ports.clock());
     this.damage = new DamageRecord(ports.log(), ports.clock());
     this.pendingReopen = new PendingReopen(this, ports.log());
     this.reopening = new Reopening(this, ports, uses);
@@ -146,7 +148,7 @@ public final class NodeData {
         new NodeMaintenance(engine, oplog, journal, ports, settings.volatileStore(), this);
     maintenance.oplogLimits(opening.limits());
     pendingReopen.opened();
-    now = OpenData.start(opening, journal, maintenance, ports, this::durable);
+    now = OpenData.start(opening, journal, maintenance, ports, syncs, this::durable);
     if (damageState.isStuck()) {
       now.freeze(settings.isMember());
     } else if (damageState.lost().contains(Damage.Kind.LOCAL_STORE)) {
@@ -314,6 +316,10 @@ public final class NodeData {
   /** How far the search for damage has come. */
   public ScrubRecord scrubs() {
     return scrubs;
+  }
+
+  public SyncTimes syncs() {
+    return syncs;
   }
 
   public Lineage lineage() {

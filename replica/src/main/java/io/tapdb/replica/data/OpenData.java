@@ -24,12 +24,13 @@ record OpenData(
       OplogJournal journal,
       NodeMaintenance maintenance,
       NodePorts ports,
+      SyncTimes syncs,
       Consumer<OpTime> onDurable) {
     if (opened.keepsStore()) {
       maintenance.keepFiles();
     }
     NodePorts.Threads.Background committer =
-        ports.threads().committer(opened.oplog(), onDurable, ports.onFault());
+        ports.threads().committer(opened.oplog(), syncs, onDurable, ports.onFault());
     NodePorts.Threads.Background flusher =
         ports.threads().flusher(maintenance, maintenance, ports.onFault());
     journal.open(opened.oplog(), committer::wake, flusher::wake);

@@ -5,6 +5,7 @@ import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.data.NoteFile;
+import io.tapdb.replica.load.LoadWatch;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.periodic.PeriodicTask;
 import io.tapdb.replica.port.NodeLog;
@@ -29,6 +30,8 @@ public final class History {
   private final JobStates jobs = new JobStates();
   private final NoteFile lastRun;
   private final PeriodicTask sampling;
+  private final LoadWatch load;
+  private final PeriodicTask measuring;
   private volatile boolean kept;
 
   /** Null until the first sample. */
@@ -44,6 +47,10 @@ public final class History {
     this.backups = new ServedBackups(others, ports);
     this.lastRun = new NoteFile("LAST_RUN", ports);
     this.sampling = PeriodicTask.every(node.workers(), SampleStore.INTERVAL_MILLIS, this::sample);
+    this.load = new LoadWatch(node);
+    this.measuring =
+        PeriodicTask.every(
+            node.workers(), LoadWatch.INTERVAL_MILLIS, () -> contained.run(load::measure));
   }
 
   /** Takes a line of the node's log, some of which are events. */
@@ -51,7 +58,10 @@ public final class History {
     contained.run(() -> events.logged(line));
   }
 
-  /** Takes over what the previous process has left, and notes the start; called once. */
+  /**
+   * Takes over what the previous process has left, notes the start, and begins to watch the load;
+   * called once.
+   */
   public void resume() {
     contained.run(events::restore);
     Value clean = lastRun.read().get(CLEAN);
@@ -64,6 +74,7 @@ public final class History {
       lastRun.delete();
     }
     backups.resume();
+    measuring.start();
   }
 
   /** Begins to take samples and to ask other members for events; called once, after resuming. */
@@ -79,7 +90,7 @@ public final class History {
   private void sample() {
     if (sampler == null) {
       contained.run(() -> samples.restore(node.clock().millis()));
-      sampler = new Sampler(node);
+      sampler = new Sampler(node, load);
     }
     contained.run(() -> samples.add(Sample.of(node.clock().millis(), sampler.take())));
     contained.run(events::tick);
@@ -90,6 +101,7 @@ public final class History {
   public void close() {
     backups.close();
     sampling.stop();
+    measuring.stop();
     if (kept) {
       kept = false;
       contained.run(events::store);
@@ -101,6 +113,10 @@ public final class History {
 
   public ServedBackups backups() {
     return backups;
+  }
+
+  public LoadWatch load() {
+    return load;
   }
 
   public JobStates jobs() {

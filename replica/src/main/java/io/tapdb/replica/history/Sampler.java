@@ -9,6 +9,8 @@ import io.tapdb.election.message.Position;
 import io.tapdb.flowcontrol.FlowState;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.replica.flow.FlowStatus;
+import io.tapdb.replica.load.LoadWatch;
+import io.tapdb.replica.load.MachineLoad;
 import io.tapdb.replica.node.ErrorCounts;
 import io.tapdb.replica.node.NodeContext;
 import io.tapdb.replica.node.OpCounters;
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
 /** Reads the counters that a node has anyway, and turns them into rates. One thread at a time. */
 final class Sampler {
   private final NodeContext node;
+  private final LoadWatch load;
   private final Map<Series, MemoryAccount> accounts = new EnumMap<>(Series.class);
   private final Map<Series, Long> counts = new EnumMap<>(Series.class);
   private final Map<Series, Long> micros = new EnumMap<>(Series.class);
@@ -34,7 +37,8 @@ final class Sampler {
   private final Map<Series, long[]> histograms = new EnumMap<>(Series.class);
   private long takenNanos;
 
-  Sampler(NodeContext node) {
+  Sampler(NodeContext node, LoadWatch load) {
+    this.load = load;
     this.node = node;
     findAccounts(node.operations().memory().node());
   }
@@ -57,6 +61,7 @@ final class Sampler {
     process(seconds);
     takenNanos = now;
     latencies();
+    load.machine().ifPresent(this::machine);
     if (node.member().isInSet()) {
       lag();
     }
@@ -120,6 +125,17 @@ final class Sampler {
     values.put(Series.CPU_USED, used * percentPerNano);
     values.put(
         Series.CPU_PAUSED, growth(counts, Series.CPU_PAUSED, usage.pausedNanos()) * percentPerNano);
+  }
+
+  private void machine(MachineLoad machine) {
+    values.put(Series.CPU_WAITING, machine.cpuWaitingPercent());
+    values.put(Series.CPU_THROTTLED, machine.cpuThrottledPercent());
+    values.put(Series.CPU_BUSY, machine.cpuBusyPercent());
+    values.put(Series.CPU_STOLEN, machine.cpuStolenPercent());
+    values.put(Series.IO_WAITING, machine.ioWaitingPercent());
+    values.put(Series.SWAP_INS, machine.swapInsPerSecond());
+    values.put(Series.SYNC_MEAN, machine.syncMeanMillis());
+    values.put(Series.SYNC_MAX, machine.syncMaxMillis());
   }
 
   private void against(Doc part, Series used, Series limit) {

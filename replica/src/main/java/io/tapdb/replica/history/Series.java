@@ -54,7 +54,15 @@ enum Series {
   RESIDENT("resident", "used", Summary.PEAK),
   RESIDENT_LIMIT("resident", "limit", Summary.PEAK),
   HEAP("heap", "used", Summary.PEAK),
-  HEAP_LIMIT("heap", "limit", Summary.PEAK);
+  HEAP_LIMIT("heap", "limit", Summary.PEAK),
+  CPU_WAITING("machine", "cpuWaiting", Summary.PEAK),
+  CPU_THROTTLED("machine", "cpuThrottled", Summary.PEAK),
+  CPU_BUSY("machine", "cpuBusy"),
+  CPU_STOLEN("machine", "cpuStolen", Summary.PEAK),
+  IO_WAITING("machine", "ioWaiting", Summary.PEAK),
+  SWAP_INS("machine", "swapIns", Summary.PEAK),
+  SYNC_MEAN("syncLatency", "mean"),
+  SYNC_MAX("syncLatency", "max", Summary.PEAK);
 
   /** What stands for several samples. */
   enum Summary {

@@ -7,6 +7,7 @@ import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.SyncListener;
 import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import java.util.concurrent.Executor;
@@ -88,7 +89,8 @@ public record NodePorts(
     /**
      * Syncs the oplog to disk whenever something was appended, and reports how far it is durable.
      */
-    Background committer(Oplog oplog, Consumer<OpTime> onDurable, Consumer<Throwable> onFault);
+    Background committer(
+        Oplog oplog, SyncListener syncs, Consumer<OpTime> onDurable, Consumer<Throwable> onFault);
 
     /**
      * A serial executor with its own thread: runs tasks one at a time, in order, and without delay

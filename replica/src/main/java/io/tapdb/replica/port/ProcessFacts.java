@@ -78,6 +78,10 @@ public interface ProcessFacts {
     return Optional.empty();
   }
 
+  default Machine machine() {
+    return Machine.UNKNOWN;
+  }
+
   default Deployment deployment() {
     return Deployment.PLAIN;
   }

@@ -40,7 +40,6 @@ public final class RunningOperation implements Operation {
   private volatile boolean ended;
   private volatile Object plan = "";
   private volatile boolean longPoll;
-  private volatile Wait awaited = Wait.NOTHING;
   private boolean unprofiled;
   private long pausedNanos;
   private final FlowWait flow = new FlowWait();
@@ -322,19 +321,15 @@ public final class RunningOperation implements Operation {
   /** Ends a phase, which began when the previous one ended. */
   public void ended(OperationTimes.Part part) {
     times.ended(part, clock.nanos());
-    waitsFor(Wait.NOTHING);
   }
 
   @Override
   public void waitsFor(Wait what) {
-    // most reads never wait, and so never pay for a volatile write
-    if (awaited != what) {
-      awaited = what;
-    }
+    times.waitsFor(what);
   }
 
   public Wait awaited() {
-    return awaited;
+    return times.awaited();
   }
 
   @Override

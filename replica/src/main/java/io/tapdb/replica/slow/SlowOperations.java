@@ -48,6 +48,7 @@ public final class SlowOperations {
   private final LongAdder keysExamined = new LongAdder();
   private final LongAdder documentsExamined = new LongAdder();
   private final ProfileWriter writer;
+  private final Delays delays;
 
   /**
    * The statistics and the slow operation log of a node.
@@ -71,6 +72,7 @@ public final class SlowOperations {
         .get()
         .ifPresent(query -> profiles.filter(Profiles.Filter.of(query, data)));
     this.writer = new ProfileWriter(data, profiles, workers);
+    this.delays = new Delays(data.syncs(), parameters, clock);
   }
 
   /** The profiling levels by database. */
@@ -81,6 +83,11 @@ public final class SlowOperations {
   /** Latency statistics of all operations. */
   public Latencies latencies() {
     return latencies;
+  }
+
+  /** Where the time of slow reads and writes goes. */
+  public Delays delays() {
+    return delays;
   }
 
   /** The sum over all finished operations. */
@@ -118,6 +125,9 @@ public final class SlowOperations {
       documentsExamined.add(operation.documentsExamined());
     }
     long active = nanos - operation.pausedNanos();
+    if (active >= Delays.MIN_SLOW_NANOS) {
+      delays.ended(operation);
+    }
     boolean slow = isSlow(active);
     boolean verbose = log.verbosity(component(name)) > 0;
     return slow || verbose || profiles.any() || profiles.filter() != null

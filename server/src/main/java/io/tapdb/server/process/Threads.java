@@ -4,6 +4,7 @@ package io.tapdb.server.process;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.SyncListener;
 import io.tapdb.oplog.io.Committer;
 import io.tapdb.replica.port.NodePorts;
 import java.util.List;
@@ -67,8 +68,8 @@ final class Threads implements NodePorts.Threads {
 
   @Override
   public Background committer(
-      Oplog oplog, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
-    Committer committer = new Committer(oplog, onDurable, onFault);
+      Oplog oplog, SyncListener syncs, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
+    Committer committer = new Committer(oplog, syncs, onDurable, onFault);
     return new Background() {
       @Override
       public void wake() {

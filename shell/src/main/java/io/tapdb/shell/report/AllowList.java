@@ -29,7 +29,7 @@ final class AllowList {
           set setName replSetName state stateStr lastElectionReason healing problem parameter w
           bindIp dbPath engine storageEngine storageEngines memoryMB destination logRotate mode
           authorization clusterAuthMode tlsMode authenticationMechanisms flowControlStrategy
-          profilingMode clusterReplicationMode ns namespace kind phase
+          profilingMode clusterReplicationMode ns namespace kind phase bottleneck
           """);
 
   /** The parameters that are documents and hold no filter. */
@@ -42,6 +42,7 @@ final class AllowList {
           """
           type ns namespace host syncSource from to state term outcome optime upTo entries port
           storageEngine logger code errCode errName ok nreturned reslen task terminationCause
+          bottleneck
           """);
 
   private static final Pattern MEASUREMENT = Pattern.compile("\\w+(Millis|Micros|Bytes|Examined)");

@@ -15,10 +15,16 @@ public final class DiskSpeed {
   private boolean indexerHeld;
   private long throttleMicros;
   private long copyMillis;
+  private long delayMicros;
 
   /** Makes the disk slow, or fast again. */
   public void slow(boolean isSlow) {
     maxMicros = isSlow ? SLOW_MICROS : QUICK_MICROS;
+  }
+
+  /** Makes each sync and flush take that much longer. */
+  public void delay(long millis) {
+    delayMicros = millis * 1000;
   }
 
   /** Blocks all syncs, or lets them continue. */
@@ -64,6 +70,6 @@ public final class DiskSpeed {
   }
 
   long micros(RandomGenerator random) {
-    return random.nextLong(MIN_MICROS, maxMicros);
+    return delayMicros + random.nextLong(MIN_MICROS, maxMicros);
   }
 }

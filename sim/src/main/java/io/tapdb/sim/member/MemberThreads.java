@@ -5,6 +5,7 @@ import io.tapdb.engine.io.Flusher;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
+import io.tapdb.oplog.SyncListener;
 import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.Workers;
 import io.tapdb.sim.time.DriftingClock;
@@ -197,11 +198,17 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
 
   /** A background thread: it sleeps until woken, and each step takes as long as the disk does. */
   private final class Work implements Background {
+    private final Runnable onWake;
     private final Runnable step;
     private boolean due;
     private boolean closed;
 
     Work(Runnable step) {
+      this(() -> {}, step);
+    }
+
+    Work(Runnable onWake, Runnable step) {
+      this.onWake = onWake;
       this.step = step;
     }
 
@@ -209,6 +216,7 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
     public void wake() {
       if (!due && !closed) {
         due = true;
+        onWake.run();
         timeline.after(throttled(host.speed().micros(random)), run, this::run);
       }
     }
@@ -243,12 +251,15 @@ public final class MemberThreads implements Workers, NodePorts.Threads {
 
   @Override
   public Background committer(
-      Oplog oplog, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
+      Oplog oplog, SyncListener syncs, Consumer<OpTime> onDurable, Consumer<Throwable> onFault) {
     log = oplog;
     Work[] itself = new Work[1];
     itself[0] =
         new Work(
+            syncs::began,
             () -> {
+              // the time of the disk has passed before this step
+              syncs.ended(oplog.pendingBytes() > 0);
               try {
                 host.durability().commit(oplog, onDurable);
                 if (oplog.pendingBytes() > 0) {

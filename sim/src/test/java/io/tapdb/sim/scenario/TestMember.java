@@ -205,6 +205,11 @@ public final class TestMember {
     host.stallDisk(isStalled);
   }
 
+  /** Lets each sync take 300 ms, or makes its disks fast again. */
+  void slowDisk(boolean isSlow) {
+    host.speed().delay(isSlow ? 300 : 0);
+  }
+
   /** The last entry of its oplog. */
   public OpTime last() {
     return host.log().last();
