@@ -165,6 +165,7 @@ nav:
           - docs/reference/links.md
           - docs/reference/cluster-replication.md
           - docs/reference/metrics.md
+          - docs/reference/slow-requests.md
           - docs/reference/log-messages.md
       - Access:
           - docs/reference/authentication.md

@@ -71,7 +71,7 @@ final class Layers {
   static final List<String> REPLICA_PACKAGES =
       List.of(
           ("fitness identity level peer port periodic data parameter script session sync slow shape"
-                  + " member concern flow mirroredread health changestream auth node scrub history"
+                  + " member concern flow mirroredread health changestream auth node scrub load history"
                   + " compare")
               .split(" "));
 

@@ -26,6 +26,7 @@ final class MetricDefinitions {
     writeStops(all);
     damage(all);
     search(all);
+    all.addAll(LoadMetrics.all());
     all.add(
         MetricDefinition.gauge(
             "tapdb.backup.age.seconds",

@@ -7,16 +7,19 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.port.AuditTrail;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.Deployment;
+import io.tapdb.replica.port.Machine;
 import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.TransportSecurity;
 import io.tapdb.replica.slow.Secrets;
 import io.tapdb.server.config.MemoryPlan;
 import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.log.ServerLog;
+import io.tapdb.server.machine.LinuxMachine;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +36,7 @@ final class RealProcess implements ProcessFacts {
   private final TransportSecurity transport;
   private final Consumer<HostPort> reconnect;
   private final Hosting hosting;
+  private final Machine machine = new LinuxMachine(Path.of("/"));
   private volatile int boundPort;
   private volatile Deployment deployment;
 
@@ -78,6 +82,11 @@ final class RealProcess implements ProcessFacts {
   @Override
   public Optional<Usage> usage() {
     return Optional.of(ProcessTime.usage());
+  }
+
+  @Override
+  public Machine machine() {
+    return machine;
   }
 
   @Override

@@ -124,6 +124,11 @@ final class MetricsEndpointTest {
         // only a node with TLS has them
         continue;
       }
+      if (LoadMetrics.ofSystem().contains(each) && isMissing(each, before, after)) {
+        // a figure that this system does not tell
+        assertThat(scraped.get(name(each))).as(name(each)).isNaN();
+        continue;
+      }
       double low = figure(before, each);
       double high = figure(after, each);
       if (each.path().matches("memory\\..+\\.usedBytes|disk\\..+")) {
@@ -135,6 +140,11 @@ final class MetricsEndpointTest {
           .as(name(each))
           .isBetween(Math.min(low, high) - 1e-9, Math.max(low, high) + 1e-9);
     }
+  }
+
+  private static boolean isMissing(MetricDefinition figure, Doc before, Doc after) {
+    return NodeMetrics.find(before, figure.path()).isMissing()
+        && NodeMetrics.find(after, figure.path()).isMissing();
   }
 
   private static void initiate(RawClient client, int port) {
