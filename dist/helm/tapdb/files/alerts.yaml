@@ -75,7 +75,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: On {{ $labels.instance }}, one in 100 {{ $labels.type }} takes over {{ $value | humanizeDuration }}.
-          description: The console's view Queries has the costly shapes and the indexes that they lack; Now shows what waits.
+          description: replSetHealth names the bottleneck. The console's view Queries has the costly shapes and the indexes that they lack; Now shows what waits.
           runbook_url: docs/operate/runbooks.md#slow-requests
       - alert: TapDBManyErrors
         expr: >-
