@@ -4,7 +4,6 @@ package io.tapdb.shell.cluster;
 import io.tapdb.shell.cli.Connection;
 import io.tapdb.shell.print.Plural;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,6 +93,21 @@ public final class ClusterCommand implements Runnable {
     }
   }
 
+  /** What protects a set; once it is on, it stays on. */
+  static final class Security {
+    @Option(
+        names = "--auth",
+        description =
+            "turns access control on: creates a key for the members and the user root, whose password is in DIR/password")
+    private boolean auth;
+
+    @Option(
+        names = "--tls",
+        description =
+            "requires TLS of clients, members and consoles: creates a CA, DIR/tls/ca.pem, and a certificate for this machine")
+    private boolean tls;
+  }
+
   /** Options that are passed on to the members. */
   static final class MemberOptions {
     @Option(
@@ -148,11 +162,7 @@ public final class ClusterCommand implements Runnable {
               paramLabel = "N",
               description = "adds spare members, which take the vote of a removed one (default: 0)")
           int spares,
-      @Option(
-              names = "--auth",
-              description =
-                  "turns access control on: creates a key for the members and the user root, whose password is in DIR/password")
-          boolean auth,
+      @Mixin Security security,
       @Mixin MemberOptions each)
       throws InterruptedException {
     String launcher = System.getProperty("tapdb.launcher");
@@ -168,16 +178,21 @@ public final class ClusterCommand implements Runnable {
           "--memoryMB takes a number from " + MIN_MEMORY_MEGABYTES + " on, or a percentage");
     }
     try {
-      Map<String, String> given = each.parameters;
+      Layout given =
+          new Layout(
+              asked(members),
+              arbiter,
+              0,
+              each.parameters,
+              security.auth,
+              spares,
+              each.memory,
+              security.tls);
       LocalCluster set =
-          new LocalCluster(
-              place.directory(),
-              layout(
-                  place, new Layout(asked(members), arbiter, 0, given, auth, spares, each.memory)),
-              List.of(launcher, "start"));
+          new LocalCluster(place.directory(), layout(place, given), List.of(launcher, "start"));
       boolean wasRunning = set.isRunning();
       LocalMember primary = set.start();
-      tell(set, primary, place.directory().toAbsolutePath());
+      tell(set, primary, place.directory().toAbsolutePath(), launcher);
       if (wasRunning) {
         tellWhatNeedsARestart(each);
       }
@@ -221,7 +236,8 @@ public final class ClusterCommand implements Runnable {
               asked.parameters(),
               asked.auth(),
               asked.spares(),
-              asked.memory());
+              asked.memory(),
+              asked.tls());
       check(fresh);
       return fresh;
     }
@@ -237,11 +253,11 @@ public final class ClusterCommand implements Runnable {
               + (there.arbiter() ? " with an arbiter" : " without an arbiter")
               + "; give another --dir, or delete the directory");
     }
-    if (asked.auth() && !there.auth() && place.existing().isRunning()) {
-      throw new ClusterFailure(
-          "the set in "
-              + place.directory()
-              + " runs without access control; stop it, then start it with --auth");
+    if (asked.auth() && !there.auth()) {
+      refuseIfRunning(place, "access control", "--auth");
+    }
+    if (asked.tls() && !there.tls()) {
+      refuseIfRunning(place, "TLS", "--tls");
     }
     Map<String, String> parameters = new LinkedHashMap<>(there.parameters());
     parameters.putAll(asked.parameters());
@@ -252,14 +268,29 @@ public final class ClusterCommand implements Runnable {
         parameters,
         there.auth() || asked.auth(),
         there.spares(),
-        asked.memory().isEmpty() ? there.memory() : asked.memory());
+        asked.memory().isEmpty() ? there.memory() : asked.memory(),
+        there.tls() || asked.tls());
+  }
+
+  /** Members that run without a protection could not talk to those that start with it. */
+  private static void refuseIfRunning(Place place, String protection, String option)
+      throws IOException {
+    if (place.existing().isRunning()) {
+      throw new ClusterFailure(
+          "the set in "
+              + place.directory()
+              + " runs without "
+              + protection
+              + "; stop it, then start it with "
+              + option);
+    }
   }
 
   private static String spares(Layout layout) {
     return Plural.of(layout.spares(), "spare");
   }
 
-  private static void tell(LocalCluster set, LocalMember primary, Path directory) {
+  private static void tell(LocalCluster set, LocalMember primary, Path directory, String launcher) {
     Layout layout = set.layout();
     System.out.println(
         "The set "
@@ -272,16 +303,7 @@ public final class ClusterCommand implements Runnable {
             + " is primary. Data and logs are in "
             + directory);
     set.consoles().ifPresent(System.out::println);
-    System.out.println("Connect with TapDB's driver and tools, or with MongoDB's URI form:");
-    System.out.println("  " + layout.uri("tapdb", ""));
-    System.out.println("  " + layout.uri("mongodb", ""));
-    if (layout.auth()) {
-      Path password = new LocalAccess(directory).passwordFile();
-      System.out.println(
-          Files.exists(password)
-              ? "Log in with -u " + LocalAccess.USER + "; its first password is in " + password
-              : "Log in with -u and one of the users that the set has.");
-    }
+    new Directions(layout, directory, launcher).lines().forEach(System.out::println);
   }
 
   @Command(
@@ -292,9 +314,11 @@ public final class ClusterCommand implements Runnable {
   int status(
       @Mixin Place place,
       @Option(names = "--json", description = "as one line of JSON") boolean json) {
+    LocalCluster set;
     List<Document> rows;
     try {
-      rows = place.existing().status();
+      set = place.existing();
+      rows = set.status();
     } catch (ClusterFailure | IOException failed) {
       return Connection.failed(failed.getMessage());
     }
@@ -311,7 +335,7 @@ public final class ClusterCommand implements Runnable {
                 + " runs but does not answer: it is starting or frozen, or its TLS demands a client certificate");
       }
     }
-    if (!json && rows.stream().anyMatch(row -> row.containsKey("tls"))) {
+    if (!json && !set.layout().tls() && rows.stream().anyMatch(row -> row.containsKey("tls"))) {
       System.err.println("tapdb: members require TLS; connect with --tls");
     }
     boolean led = rows.stream().anyMatch(row -> "PRIMARY".equals(row.get("state")));

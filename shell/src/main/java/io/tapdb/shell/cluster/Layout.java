@@ -24,6 +24,7 @@ import org.bson.json.JsonParseException;
  * @param auth whether access control is on
  * @param spares number of spare members, which come after the others
  * @param memory the value of {@code --memoryMB} for data-bearing members; empty for none
+ * @param tls whether the members require TLS
  */
 public record Layout(
     int members,
@@ -32,7 +33,8 @@ public record Layout(
     Map<String, String> parameters,
     boolean auth,
     int spares,
-    String memory) {
+    String memory,
+    boolean tls) {
   /** Name of every set created here. */
   public static final String SET = "rs0";
 
@@ -41,7 +43,7 @@ public record Layout(
 
   private static final String FILE = "cluster.json";
 
-  /** A layout whose members have the default memory. */
+  /** A layout whose members have the default memory, and no TLS. */
   public Layout(
       int members,
       boolean arbiter,
@@ -49,7 +51,7 @@ public record Layout(
       Map<String, String> parameters,
       boolean auth,
       int spares) {
-    this(members, arbiter, basePort, parameters, auth, spares, "");
+    this(members, arbiter, basePort, parameters, auth, spares, "", false);
   }
 
   /** A layout without spares. */
@@ -129,7 +131,8 @@ public record Layout(
               parameters,
               kept.getBoolean("auth", false),
               kept.getInteger("spares", 0),
-              kept.get("memoryMB", "")));
+              kept.get("memoryMB", ""),
+              kept.getBoolean("tls", false)));
     } catch (JsonParseException | NullPointerException | ClassCastException damaged) {
       throw new ClusterFailure(
           "the file " + file + " is damaged; give another --dir, or delete the directory");
@@ -151,6 +154,9 @@ public record Layout(
             .append("setParameter", new Document(new LinkedHashMap<>(parameters)));
     if (auth) {
       kept.append("auth", true);
+    }
+    if (tls) {
+      kept.append("tls", true);
     }
     if (spares > 0) {
       kept.append("spares", spares);

@@ -6,6 +6,7 @@ import io.tapdb.shell.cluster.LocalMember.Readiness;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,11 +47,10 @@ public final class LocalCluster {
     this.directory = directory.toAbsolutePath();
     this.layout = layout;
     this.start = start;
-    layout
-        .ports()
-        .forEach(
-            port ->
-                members.add(new LocalMember(this.directory.resolve(Integer.toString(port)), port)));
+    for (int port : layout.ports()) {
+      members.add(
+          new LocalMember(this.directory.resolve(Integer.toString(port)), port, layout.tls()));
+    }
   }
 
   public List<LocalMember> members() {
@@ -68,13 +68,18 @@ public final class LocalCluster {
    */
   public LocalMember start() throws IOException, InterruptedException {
     layout.write(directory);
+    LocalTls tls = new LocalTls(directory);
+    if (layout.tls()) {
+      tls.prepare(Instant.now(), !isRunning());
+    }
     startMissing();
     await(
         this::initiateOnce,
         "the members do not answer; their logs are in the directories of " + directory);
     LocalMember primary = awaitPrimary();
     if (layout.auth()) {
-      new LocalAccess(directory).createUserOnce(primary);
+      new LocalAccess(directory)
+          .createUserOnce(layout.tls() ? primary.checkedBy(tls.caFile()) : primary);
     }
     return primary;
   }
@@ -136,6 +141,9 @@ public final class LocalCluster {
     options.addAll(List.of(HTTP_PORT, Integer.toString(httpPort)));
     if (layout.auth()) {
       options.addAll(new LocalAccess(directory).options());
+    }
+    if (layout.tls()) {
+      options.addAll(new LocalTls(directory).options());
     }
     String javaOptions = "";
     if (layout.isArbiter(number)) {

@@ -4,6 +4,7 @@ package io.tapdb.shell.cluster;
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCommandException;
 import io.tapdb.driver.TapException;
+import io.tapdb.driver.TapUri;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -34,18 +35,29 @@ public final class LocalMember {
   /** A healthy member answers at once; a frozen one never does. */
   private static final int TIMEOUT_MILLIS = 5000;
 
+  /** Questions about its state tell no secret, and have to work with an expired certificate too. */
+  private static final Map<String, String> UNCHECKED_TLS =
+      Map.of("tls", "true", "tlsAllowInvalidCertificates", "true");
+
   private final Path directory;
   private final int port;
-  private final boolean usesTls;
 
-  LocalMember(Path directory, int port) {
-    this(directory, port, false);
+  /** The options of its URI for TLS; empty without TLS. */
+  private final Map<String, String> tls;
+
+  LocalMember(Path directory, int port, boolean usesTls) {
+    this(directory, port, usesTls ? UNCHECKED_TLS : Map.of());
   }
 
-  private LocalMember(Path directory, int port, boolean usesTls) {
-    this.usesTls = usesTls;
+  private LocalMember(Path directory, int port, Map<String, String> tls) {
+    this.tls = tls;
     this.directory = directory;
     this.port = port;
+  }
+
+  /** The same member, which has to show a certificate of this CA before it is sent anything. */
+  LocalMember checkedBy(Path caFile) {
+    return new LocalMember(directory, port, Map.of("tls", "true", "tlsCAFile", caFile.toString()));
   }
 
   public int port() {
@@ -147,16 +159,20 @@ public final class LocalMember {
   }
 
   private TapClient client(String database, int timeoutMillis) {
-    return TapClient.connect(
-        "tapdb://"
-            + host()
-            + "/"
-            + database
-            + "?directConnection=true&appName=tapdb-cluster&serverSelectionTimeoutMS="
-            + timeoutMillis
-            + "&timeoutMS="
-            + timeoutMillis
-            + (usesTls ? "&tls=true&tlsAllowInvalidCertificates=true" : ""));
+    TapUri uri =
+        TapUri.parse(
+            "tapdb://"
+                + host()
+                + "/"
+                + database
+                + "?directConnection=true&appName=tapdb-cluster&serverSelectionTimeoutMS="
+                + timeoutMillis
+                + "&timeoutMS="
+                + timeoutMillis);
+    for (Map.Entry<String, String> option : tls.entrySet()) {
+      uri = uri.withOption(option.getKey(), option.getValue());
+    }
+    return TapClient.connect(uri);
   }
 
   /** Its reply to a command; null if it does not answer. */
@@ -266,14 +282,13 @@ public final class LocalMember {
 
   /**
    * Its entry in the output of {@code status}. A member that was started by hand may demand TLS.
-   * Its certificate is not checked, since it is only asked for its state, without a login.
    *
    * @param wasSpare whether it began as a spare, which it is for as long as it is hidden
    */
   Document row(boolean wasSpare) {
     OptionalLong pid = pid();
     String state = pid.isPresent() ? state() : DOWN;
-    if (pid.isPresent() && state.equals(DOWN) && !usesTls) {
+    if (pid.isPresent() && state.equals(DOWN) && tls.isEmpty()) {
       return new LocalMember(directory, port, true).row(wasSpare);
     }
     Document row =
@@ -284,7 +299,7 @@ public final class LocalMember {
     if (wasSpare && state.equals("SECONDARY") && says("hidden")) {
       row.append("spare", true);
     }
-    return usesTls && !state.equals(DOWN) ? row.append("tls", true) : row;
+    return !tls.isEmpty() && !state.equals(DOWN) ? row.append("tls", true) : row;
   }
 
   /** Server parameters as command-line options. */

@@ -96,7 +96,7 @@ class ClusterCommandTest {
 
   @Test
   void sparesComeAfterTheMembersAndStay() throws IOException {
-    Layout made = new Layout(3, true, 27901, Map.of(), false, 1, "1024");
+    Layout made = new Layout(3, true, 27901, Map.of(), false, 1, "1024", true);
     assertThat(made.configuration().getList("members", Document.class))
         .extracting(row -> row.keySet().toString())
         .containsExactly(
