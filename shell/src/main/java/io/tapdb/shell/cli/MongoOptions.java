@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Options of MongoDB's shell and tools for which the tools here have something else. */
 public final class MongoOptions {
   private static final List<String> SERVER = List.of("--host", "--port", "--uri");
-  private static final List<String> DETECTED = List.of("--jsonArray", "--headerline");
+  private static final List<String> DETECTED = List.of("--jsonArray");
 
   private MongoOptions() {}
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.transfer;
 
-import io.tapdb.shell.print.Plural;
 import io.tapdb.shell.transfer.CsvRows.Row;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -27,19 +26,21 @@ final class CsvSource implements DocumentSource {
   static final CSVFormat FORMAT =
       CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL_NON_NULL).get();
 
-  private static final int ROUGH_BYTES_OF_VALUE = 24;
+  static final int ROUGH_BYTES_OF_VALUE = 24;
 
   private final Table table;
   private final List<String> names;
   private final Set<String> text;
   private final List<Notation> notations;
+  private final boolean ignoresBlanks;
   private final Consumer<String> notes;
 
   private CsvSource(
-      Table table, Set<String> text, List<Notation> notations, Consumer<String> notes) {
+      Table table, TableOptions options, List<Notation> notations, Consumer<String> notes) {
     this.table = table;
     this.names = table.names();
-    this.text = text;
+    this.text = options.text(names);
+    this.ignoresBlanks = options.ignoresBlanks();
     this.notations = notations;
     this.notes = notes;
   }
@@ -55,7 +56,7 @@ final class CsvSource implements DocumentSource {
    * @throws IllegalArgumentException if its layout or its numbers are ambiguous, or a column has an
    *     invalid field name
    */
-  static CsvSource open(
+  static DocumentSource open(
       InputFile input,
       Charset encoding,
       TableOptions options,
@@ -64,6 +65,9 @@ final class CsvSource implements DocumentSource {
       Consumer<String> notes)
       throws IOException {
     input.keep(options.decimal() == null);
+    if (options.hasTypes()) {
+      return TypedSource.open(input, encoding, options, progress, notes);
+    }
     TableSurvey survey;
     Progress shown = progress.get();
     try (shown) {
@@ -74,12 +78,15 @@ final class CsvSource implements DocumentSource {
     if (table.names().size() != survey.notations().size()) {
       throw new IOException("it has changed while it was read");
     }
+    if (table.names().stream().anyMatch(TypedColumn::isDeclaration)) {
+      notes.accept("the columns seem to have types, which only --columnsHaveTypes reads");
+    }
     survey.notes().forEach(notes);
-    return new CsvSource(table, options.text(table.names()), survey.notations(), notes);
+    return new CsvSource(table, options, survey.notations(), notes);
   }
 
-  private static Table pass(
-      InputFile input, Charset encoding, TableOptions options, Consumer<String> notes)
+  /** Begins to read the table. */
+  static Table pass(InputFile input, Charset encoding, TableOptions options, Consumer<String> notes)
       throws IOException {
     return new Table(TextInput.open(input.content(), encoding, notes), options, notes);
   }
@@ -88,12 +95,7 @@ final class CsvSource implements DocumentSource {
   public Entry next() throws IOException {
     Row row = table.next();
     if (row == null) {
-      if (table.marks() > 0) {
-        notes.accept(
-            "the ' that export writes in front of text was removed from "
-                + Plural.of(table.marks(), "cell")
-                + "; --raw keeps it");
-      }
+      table.noteMarks(notes);
       return null;
     }
     return row.problem() == null ? read(row) : Entry.rejected(row.line(), row.problem());
@@ -105,10 +107,10 @@ final class CsvSource implements DocumentSource {
     int bytes = 0;
     for (int i = 0; i < width; i++) {
       String cell = row.cells().get(i);
-      if (cell == null) {
+      if (cell == null || (ignoresBlanks && cell.isEmpty())) {
         continue;
       }
-      String problem = problemOf(cell, i);
+      String problem = table.problemOf(cell, i);
       problem = problem == null ? put(document, names.get(i), valueOf(row, i)) : problem;
       if (problem != null) {
         return Entry.rejected(row.line(), problem);
@@ -132,15 +134,8 @@ final class CsvSource implements DocumentSource {
     return notations.get(column).read(cell);
   }
 
-  private String problemOf(String cell, int column) {
-    if (cell.indexOf(Encodings.BROKEN) >= 0) {
-      return "it is not " + table.encoding();
-    }
-    return names.get(column).isEmpty() ? "column " + (column + 1) + " has no name" : null;
-  }
-
   /** Sets the value at the path given by the column name; returns a problem, or null. */
-  private static String put(BsonDocument document, String name, BsonValue value) {
+  static String put(BsonDocument document, String name, BsonValue value) {
     BsonDocument parent = document;
     int begin = 0;
     for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', begin)) {
@@ -155,7 +150,7 @@ final class CsvSource implements DocumentSource {
       parent = child.asDocument();
       begin = dot + 1;
     }
-    parent.put(name.substring(begin), value);
-    return null;
+    boolean isNew = parent.putIfAbsent(name.substring(begin), value) == null;
+    return isNew ? null : "'" + name + "' would be a value and a document";
   }
 }

@@ -13,6 +13,8 @@ enum FileType {
   JSON("line"),
   /** A table. */
   CSV("line"),
+  /** A table whose separator is the tab. */
+  TSV("line"),
   /** BSON documents. */
   BSON("document");
 
@@ -25,6 +27,10 @@ enum FileType {
   /** The unit of positions in such a file. */
   String unit() {
     return unit;
+  }
+
+  boolean isTable() {
+    return this == CSV || this == TSV;
   }
 
   /** The type by file name. */
@@ -65,7 +71,7 @@ enum FileType {
       throws IOException {
     return switch (this) {
       case JSON -> new JsonSource(TextInput.open(input.content(), encoding, notes));
-      case CSV -> CsvSource.open(input, encoding, options, timeField, progress, notes);
+      case CSV, TSV -> CsvSource.open(input, encoding, options, timeField, progress, notes);
       case BSON -> new BsonSource(input.content());
     };
   }

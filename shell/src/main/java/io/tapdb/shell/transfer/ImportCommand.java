@@ -39,7 +39,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Option(
       names = "--type",
-      paramLabel = "json|csv|bson",
+      paramLabel = "json|csv|tsv|bson",
       description = "type of the file (default: by its name)")
   private FileType type;
 
@@ -81,10 +81,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   private int transfer(TapClient client) throws IOException, InterruptedException {
     FileType named = type == null ? FileType.ofName(file) : type;
-    if (table.isUsed() && named != FileType.CSV) {
-      throw new IllegalArgumentException(
-          "--separator, --skip-lines, --fields, --decimal, --raw and --text need a table (--type csv)");
-    }
+    table.prepareFor(named);
     series.check();
     try (InputFile input = InputFile.open(file)) {
       if (type == null) {

@@ -24,6 +24,7 @@ final class Table {
   private final CsvRows rows;
   private final long top;
   private final List<String> names;
+  private final List<TypedColumn> types;
   private final Origin origin;
   private final boolean hasMarks;
   private long marks;
@@ -53,11 +54,14 @@ final class Table {
     all.unread(sample, 0, length);
     this.rows = new CsvRows(all, shape.separator(), skipped);
     this.top = shape.top();
+    List<String> given =
+        options.fields().isEmpty()
+            ? shape.names().stream().map(this::nameIn).toList()
+            : options.fields().stream().map(TextMark::trimmed).toList();
+    String source = options.fields().isEmpty() ? "line " + top : options.fieldsOption();
+    this.types = options.hasTypes() ? declared(given, source) : List.of();
     this.names =
-        checked(
-            options.fields().isEmpty()
-                ? shape.names().stream().map(this::nameIn).toList()
-                : options.fields().stream().map(TextMark::trimmed).toList());
+        checked(options.hasTypes() ? types.stream().map(TypedColumn::name).toList() : given);
     this.origin = originOf(shape.separator(), names.size() > 1 || isExport);
   }
 
@@ -96,6 +100,21 @@ final class Table {
       return cell.substring(1);
     }
     return cell == null ? "" : TextMark.trimmed(cell);
+  }
+
+  /** Reads declarations such as {@code zip.string()}; a refusal names their source. */
+  private static List<TypedColumn> declared(List<String> given, String source) {
+    List<TypedColumn> columns = new ArrayList<>();
+    for (String declaration : given) {
+      try {
+        columns.add(TypedColumn.of(declaration));
+      } catch (IllegalArgumentException invalid) {
+        String place = source + ", column " + (columns.size() + 1);
+        throw new IllegalArgumentException(
+            place + " is " + Misfit.quoted(declaration) + ": " + invalid.getMessage(), invalid);
+      }
+    }
+    return columns;
   }
 
   /** The column names; columns with an empty name are skipped. */
@@ -144,8 +163,17 @@ final class Table {
     return origin;
   }
 
-  String encoding() {
-    return in.encoding();
+  /** The columns with their types; empty unless the options say that they have types. */
+  List<TypedColumn> types() {
+    return types;
+  }
+
+  /** Why a cell cannot be stored, whatever it means; or null. */
+  String problemOf(String cell, int column) {
+    if (cell.indexOf(Encodings.BROKEN) >= 0) {
+      return "it is not " + in.encoding() + " in column " + (column + 1);
+    }
+    return names.get(column).isEmpty() ? "column " + (column + 1) + " has no name" : null;
   }
 
   /** The next row with content, or null at the end. One with a problem has no cells. */
@@ -179,8 +207,13 @@ final class Table {
     return isMarked;
   }
 
-  /** The number of marks found so far, also those on names. */
-  long marks() {
-    return marks;
+  /** Tells the user of the marks found so far, also those on names. */
+  void noteMarks(Consumer<String> notes) {
+    if (marks > 0) {
+      notes.accept(
+          "the ' that export writes in front of text was removed from "
+              + Plural.of(marks, "cell")
+              + "; --raw keeps it");
+    }
   }
 }

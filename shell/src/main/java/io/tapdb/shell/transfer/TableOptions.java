@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.shell.transfer;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,11 +15,18 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options about the layout of a table; everything not given is detected. */
 final class TableOptions {
   private static final Pattern DECIMAL = Pattern.compile("(?:(.*\\S.*)=)?([,.])");
+  private static final Set<String> SOURCES_OF_NAMES =
+      Set.of("--headerline", "--fields", "--fieldFile");
+
+  @Spec private CommandSpec own;
 
   @Option(
       names = "--separator",
@@ -28,12 +41,41 @@ final class TableOptions {
   private Integer skipLines;
 
   @Option(
+      names = "--headerline",
+      description = "the first line of a table names its columns (default: detected)")
+  private boolean hasHeaderLine;
+
+  @Option(
       names = "--fields",
       paramLabel = "NAME,...",
       split = ",",
       hideParamSyntax = true,
       description = "column names, for a table without a header line")
   private List<String> fields = List.of();
+
+  @Option(
+      names = "--fieldFile",
+      paramLabel = "FILE",
+      description = "the same from a file, with one column a line")
+  private Path fieldFile;
+
+  @Option(
+      names = "--columnsHaveTypes",
+      description =
+          "each column is named NAME.TYPE(), with auto(), binary(base32|base64|hex), boolean(),"
+              + " date(LAYOUT), date_go(LAYOUT), date_ms(LAYOUT), date_oracle(LAYOUT), decimal(),"
+              + " double(), int32(), int64() or string()")
+  private boolean hasTypes;
+
+  @Option(
+      names = "--parseGrace",
+      paramLabel = "autoCast|skipField|skipRow|stop",
+      converter = ParseGrace.ByName.class,
+      description = "what to do with a cell that does not fit its type (default: stop)")
+  private ParseGrace grace = ParseGrace.STOP;
+
+  @Option(names = "--ignoreBlanks", description = "leaves out the fields of all empty cells")
+  private boolean ignoresBlanks;
 
   @Option(
       names = "--decimal",
@@ -63,14 +105,50 @@ final class TableOptions {
     return options;
   }
 
-  /** Whether any option is given. */
-  boolean isUsed() {
-    return separator != null
-        || skipLines != null
-        || !fields.isEmpty()
-        || !decimals.isEmpty()
-        || !text.isEmpty()
-        || raw;
+  /**
+   * Checks the options against each other and the type of the file, and reads {@code --fieldFile}.
+   *
+   * @throws IllegalArgumentException if they do not go together
+   */
+  void prepareFor(FileType type) throws IOException {
+    List<String> used =
+        own.options().stream()
+            .filter(option -> !option.originalStringValues().isEmpty())
+            .map(OptionSpec::longestName)
+            .toList();
+    if (!used.isEmpty() && !type.isTable()) {
+      throw new IllegalArgumentException(
+          "options such as " + used.getFirst() + " need a table (--type csv)");
+    }
+    List<String> sources = used.stream().filter(SOURCES_OF_NAMES::contains).toList();
+    if (sources.size() > 1) {
+      throw new IllegalArgumentException(
+          String.join(" and ", sources)
+              + " each name the columns, so give only one; --skip-lines 1 passes over a header line");
+    }
+    if (type == FileType.TSV && separator == null) {
+      separator = "tab";
+    }
+    if (fieldFile != null) {
+      fields = linesOf(fieldFile);
+    } else if (hasTypes) {
+      fields = TypedColumn.rejoined(fields);
+    }
+  }
+
+  private static List<String> linesOf(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IllegalArgumentException("--fieldFile " + file + " is a directory");
+    }
+    try (InputStream bytes = new ByteArrayInputStream(Files.readAllBytes(file))) {
+      byte[] text = TextInput.open(bytes, null, note -> {}).readAllBytes();
+      List<String> lines =
+          new String(text, StandardCharsets.UTF_8).lines().filter(line -> !line.isBlank()).toList();
+      if (lines.isEmpty()) {
+        throw new IllegalArgumentException("--fieldFile " + file + " names no column");
+      }
+      return lines;
+    }
   }
 
   /** The separator, or null to detect it. */
@@ -99,6 +177,28 @@ final class TableOptions {
   /** The column names; empty if the table has a header. */
   List<String> fields() {
     return fields;
+  }
+
+  /** The option that has given {@link #fields}. */
+  String fieldsOption() {
+    return fieldFile == null ? "--fields" : "--fieldFile";
+  }
+
+  /** Whether the user has said that no title stands above the header. */
+  boolean hasHeaderLine() {
+    return hasHeaderLine;
+  }
+
+  boolean hasTypes() {
+    return hasTypes;
+  }
+
+  ParseGrace grace() {
+    return grace;
+  }
+
+  boolean ignoresBlanks() {
+    return ignoresBlanks;
   }
 
   /** The decimal mark of the whole table, or null to detect it. */

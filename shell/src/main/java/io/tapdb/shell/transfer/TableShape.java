@@ -88,7 +88,7 @@ record TableShape(char separator, List<String> names, long top, List<String> not
       known = ',';
     }
     boolean named = !options.fields().isEmpty();
-    boolean mayHaveTitle = !named && options.skipLines() == null;
+    boolean mayHaveTitle = !named && options.skipLines() == null && !options.hasHeaderLine();
     List<Cut> cuts = new ArrayList<>();
     for (char separator : (known == null ? SEPARATORS : known.toString()).toCharArray()) {
       cuts.add(Cut.of(table, whole, separator, top, mayHaveTitle));

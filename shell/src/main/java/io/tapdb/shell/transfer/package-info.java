@@ -14,5 +14,8 @@
  * <p>A {@code Table} is read twice. {@code TableSurvey} counts each column's kinds of {@code
  * Figure} in a {@code ColumnSurvey}, and {@code Notations} decides from them how the column writes
  * numbers. Only then does {@code CsvSource} make documents.
+ *
+ * <p>If the user declares each column as a {@code TypedColumn}, {@code TypedSource} takes that
+ * place. Its {@code TypedRows} reads cells with {@code TypedValues} and {@code DateLayout}.
  */
 package io.tapdb.shell.transfer;

@@ -15,7 +15,9 @@ final class Tables {
 
   static DocumentSource open(InputFile input, Consumer<String> notes, String... options)
       throws IOException {
-    return CsvSource.open(input, null, TableOptions.of(options), null, Progress::none, notes);
+    TableOptions given = TableOptions.of(options);
+    given.prepareFor(FileType.CSV);
+    return CsvSource.open(input, null, given, null, Progress::none, notes);
   }
 
   /** All entries of a table that comes through a pipe. */
