@@ -70,6 +70,7 @@ class EveryCommandTest {
 
   private BareShell shell;
   private BareShell.Node node;
+  private TokenIssuer issuer;
   private TestCa ca;
   private TestCa.Issued client;
 
@@ -80,6 +81,8 @@ class EveryCommandTest {
         dynamicTest("start", this::start),
         dynamicTest("shell", this::queries),
         dynamicTest("logins and compressions", this::loginsAndCompressions),
+        dynamicTest("single sign-on", this::singleSignOn),
+        dynamicTest("advice on indexes", this::advice),
         dynamicTest("import of encodings", this::encodings),
         dynamicTest("export and import of formats", this::formats),
         dynamicTest("stat, top and report", this::monitors),
@@ -88,7 +91,9 @@ class EveryCommandTest {
         dynamicTest("SIGUSR1", this::rotation),
         dynamicTest("rollback", this::rollback),
         dynamicTest("cluster, the nightly example and migrate", this::cluster),
-        dynamicTest("backup, restore, inspect and user", this::backup),
+        dynamicTest("cluster with TLS, and resync", this::resync),
+        dynamicTest("the takeover of a move", this::takeover),
+        dynamicTest("backup, drill, restore, inspect and user", this::backup),
         dynamicTest("the memory engine", this::memoryEngine),
         dynamicTest("sim", this::sim),
         dynamicTest("demo", this::demo),
@@ -100,6 +105,9 @@ class EveryCommandTest {
     if (shell != null) {
       shell.close();
     }
+    if (issuer != null) {
+      issuer.close();
+    }
   }
 
   private void start() throws Exception {
@@ -108,7 +116,8 @@ class EveryCommandTest {
     encryptKey(ca.issue("node", "CN=node,O=Nodes"));
     client = ca.issue("client", SUBJECT);
     encryptKey(client);
-    Files.writeString(directory.resolve("node.conf"), CONFIGURATION);
+    issuer = new TokenIssuer();
+    Files.writeString(directory.resolve("node.conf"), CONFIGURATION + issuer.configuration());
 
     node =
         shell.start(
@@ -187,6 +196,35 @@ class EveryCommandTest {
     }
   }
 
+  /** The node fetches the provider's keys with the HTTP client of its own Java runtime. */
+  private void singleSignOn() throws Exception {
+    Files.writeString(directory.resolve("token.jwt"), issuer.token("ann", "sales"));
+    String output =
+        shell.run(
+            """
+            tapdb shell $uri --quiet --eval 'void db.getSiblingDB("admin").createRole(
+              {role: "idp/sales", privileges: [], roles: [{role: "read", db: "shop"}]})'
+            tapdb shell $anonymous --oidcTokenFile token.jwt --quiet --eval '
+              print(db.runCommand({connectionStatus: 1}).authInfo.authenticatedUsers[0].user);
+              print(db.städte.countDocuments())'
+            """);
+
+    assertThat(output).isEqualTo("idp/ann\n2\n");
+  }
+
+  private void advice() throws Exception {
+    String output =
+        shell.run(
+            """
+            tapdb shell $uri --quiet --eval '
+              db.orders.insertMany(Array.from({length: 2000}, (_, i) => ({customer: i % 200, at: i})));
+              db.orders.find({customer: 42}).sort({at: -1}).limit(5).toArray();
+              db.orders.indexAdvice()'
+            """);
+
+    assertThat(output).contains("createIndex({\"customer\": 1, \"at\": -1})");
+  }
+
   private void encodings() throws Exception {
     Map<String, String> texts =
         Map.of(
@@ -217,6 +255,13 @@ class EveryCommandTest {
 
     assertThat(output.lines().filter(line -> line.contains("1 documents imported"))).hasSize(2);
     assertThat(output).contains("2 documents imported");
+    String typed =
+        """
+        printf '_id.string();day.date_ms(dd.MM.yyyy)\\n007;05.01.2024\\n' |
+          tapdb import $uri --collection typed --type csv --columnsHaveTypes
+        tapdb export $uri --collection typed
+        """;
+    assertThat(shell.run(typed)).contains("\"007\"", "$date");
   }
 
   private void monitors() throws Exception {
@@ -313,6 +358,58 @@ class EveryCommandTest {
             "--from is no replica set");
   }
 
+  /** The certificates are made without any other program, and the copy passes through TLS. */
+  private void resync() throws Exception {
+    shell.define("port", Integer.toString(Ports.next(2)));
+    String output =
+        shell.run(
+            """
+            trap 'tapdb cluster stop --dir secured' EXIT
+            export TAPDB_JAVA_OPTS=-XX:TieredStopAtLevel=1
+            PATH=$few tapdb cluster start --dir secured --members 2 --base-port $port --auth --tls --memoryMB 768
+            export TAPDB_PASSWORD=$(<secured/password)
+            at() { tapdb shell "tapdb://127.0.0.1:$1" --tlsCAFile secured/tls/ca.pem -u root --quiet --eval "$2"; }
+            at "$port/?replicaSet=rs0" 'db.stock.insertOne({_id: "recopied"}, {writeConcern: {w: 2}})'
+            other=$(tapdb cluster status --dir secured | awk '$3 == "SECONDARY" {print $2}')
+            at "$other/?directConnection=true" 'db.adminCommand({resync: 1})'
+            until grep -q 7310924 secured/$other/tapdb.log; do ((SECONDS < 600)) || exit 1; sleep 0.2; done
+            at "$other/?directConnection=true&readPreference=secondaryPreferred" '
+              for (let tries = 600; tries > 0 && !db.hello().secondary; tries--) sleep(100);
+              print("found " + db.stock.findOne()._id)'
+            """);
+
+    assertThat(output).contains("https://127.0.0.1:", "found recopied");
+  }
+
+  /** The origin is lost during a move. The target serves, and lets documents expire again. */
+  private void takeover() throws Exception {
+    shell.define("old", Integer.toString(Ports.next()));
+    shell.define("new", Integer.toString(Ports.next()));
+    String output =
+        shell.run(
+            """
+            trap 'kill $(jobs -p) 2>/dev/null || true; tapdb cluster stop --dir old; tapdb cluster stop --dir new' EXIT
+            export TAPDB_JAVA_OPTS=-XX:TieredStopAtLevel=1
+            tapdb cluster start --dir old --members 1 --base-port $old
+            tapdb cluster start --dir new --members 1 --base-port $new
+            tapdb shell tapdb://127.0.0.1:$old/shop --quiet --eval '
+              db.visits.insertOne({_id: "moved"});
+              db.visits.createIndex({at: 1}, {expireAfterSeconds: 86400})'
+            sides="--from mongodb://127.0.0.1:$old --to mongodb://127.0.0.1:$new"
+            "$few/tapdb" migrate run $sides >move.log 2>&1 &
+            until [[ $(tapdb migrate status $sides --json 2>&1) == *'"following"'* ]]; do
+              kill -0 $! && ((SECONDS < 600)) || { cat move.log; exit 1; }
+              sleep 1
+            done
+            tapdb cluster stop --dir old
+            tapdb migrate takeover --at mongodb://127.0.0.1:$new
+            tapdb shell tapdb://127.0.0.1:$new/shop --quiet --eval '
+              print(db.visits.findOne()._id, db.visits.getIndexes()[1].expireAfterSeconds)'
+            """);
+
+    assertThat(output).contains("shop.visits: restored", "Switch the applications", "moved 86400");
+  }
+
   private void backup() throws Exception {
     shell.run(
         """
@@ -322,6 +419,8 @@ class EveryCommandTest {
         """);
     node.stop();
 
+    assertThat(shell.run("tapdb restore --dir sauvegardé --drill"))
+        .contains("The drill has passed");
     assertThat(shell.run("cat node.log*")).doesNotContain("\"s\":\"E\"", "\"s\":\"F\"");
     assertThat(shell.run("tapdb inspect données --verify")).contains("shop.städte");
     assertThat(shell.run("tapdb inspect restauré --documents shop.städte")).contains("Zürich");
