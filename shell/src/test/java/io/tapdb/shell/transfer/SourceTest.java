@@ -180,6 +180,8 @@ class SourceTest {
 
   @Test
   void clashingNamesAreRejected() throws IOException {
+    assertThat(rows("a.b,a\n1,2\n").getFirst().problem())
+        .isEqualTo("'a' would be a value and a document");
     assertThat(rows("a,a.b\n1,2\n").getFirst().problem())
         .isEqualTo("'a' would be a value and a document");
     assertThatThrownBy(() -> rows("a,,c\n1,2,3\n"))
