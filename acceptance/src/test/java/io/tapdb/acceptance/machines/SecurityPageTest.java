@@ -54,6 +54,13 @@ class SecurityPageTest {
         --eval 'print("restored: " + db.stock.findOne()._id)'
       """;
 
+  /** The console is at the address that the page names. */
+  private static final String CONSOLE =
+      """
+      curl -sS --noproxy '*' --cacert ca.pem -u "admin:$TAPDB_PASSWORD" -o /dev/null -o /dev/null \\
+        -w 'console: %{http_code}, ' https://127.0.0.1:28017/ https://127.0.0.1:28017/metrics
+      """;
+
   @TempDir private Path directory;
 
   @Test
@@ -62,7 +69,7 @@ class SecurityPageTest {
   void everyBlockOfThePageDoesWhatItSays() throws IOException, InterruptedException {
     assertThat(type(withCertificates(Files.readString(PAGE))))
         .contains("as app: Unauthorized", "as nobody: Unauthorized")
-        .contains("\"authenticate\"", "\"authCheck\"")
+        .contains("\"authenticate\"", "\"authCheck\"", "console: 200, console: 200, ")
         .contains("3 documents imported into admin.system.users", "restored: apple")
         .doesNotContain(PASSWORD);
   }
@@ -80,7 +87,7 @@ class SecurityPageTest {
     Optional<Machines> started = Machines.start(1, directory);
     assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
     try (Machines machines = started.get()) {
-      Path script = Files.writeString(directory.resolve("typed.sh"), script(page) + EXPORT);
+      Path script = Files.writeString(directory.resolve("typed.sh"), script(page) + CONSOLE + EXPORT);
       String said = machines.run("10.0.0.11", "bash " + script);
       assertThat(said).startsWith("0 ");
       return said;
