@@ -14,7 +14,9 @@ import io.tapdb.replica.shape.QueryStats;
 import io.tapdb.replica.shape.ShapeKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -25,7 +27,7 @@ public final class CostCollector {
   private static final int MAX_SHAPE_BYTES = 2 << 20;
 
   /** A shape while all are summed up and sorted. */
-  private static final int SORTED_BYTES = 320;
+  private static final int SORTED_BYTES = 512;
 
   private final NodeData data;
   private final QueryStats stats;
@@ -42,20 +44,28 @@ public final class CostCollector {
    *
    * @param visible tells the shapes that are wanted
    */
-  MemberCosts collect(Scope scope, Predicate<Doc> visible, Operation operation) {
+  MemberCosts collect(Scope scope, Listing listing, Predicate<Doc> visible, Operation operation) {
     long millis = clock.millis();
     long nanos = clock.nanos();
     List<ShapeCost> all =
         ShapeCost.summed(
             stats
                 .snapshots()
-                .map(entry -> ShapeCost.of(entry, millis, nanos))
+                .map(entry -> ShapeCost.of(entry, listing.window(), millis, nanos))
                 .filter(cost -> isWanted(cost, scope, operation) && visible.test(cost.shape())));
     Reads reads = data.engine().reads();
     List<CollectionEntry> collections = scope.in(data.engine().databases().catalog());
+    long counted = nanos - stats.startNanos();
+    if (listing.window() != null) {
+      counted = Math.min(counted, nanos - listing.window().startNanos(nanos));
+    }
+    Set<ShapeCost> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+    taken.addAll(first(all));
+    taken.addAll(first(listing.sorted(all)));
     return new MemberCosts(
         reads.usesSince(),
-        costliest(all),
+        millis - Duration.ofNanos(counted).toMillis(),
+        all.stream().filter(taken::contains).toList(),
         ids(collections, reads.uses()::isUsed),
         ids(collections, reads.uses()::isHinted),
         stats.isComplete(),
@@ -86,7 +96,8 @@ public final class CostCollector {
         || cost.searches().stream().map(SearchExample::namespace).anyMatch(scope::has);
   }
 
-  private static List<ShapeCost> costliest(List<ShapeCost> all) {
+  /** The first shapes, and the first of those with costly searches. */
+  private static List<ShapeCost> first(List<ShapeCost> all) {
     List<ShapeCost> taken = new ArrayList<>();
     int searching = 0;
     long bytes = 0;
@@ -94,7 +105,8 @@ public final class CostCollector {
       boolean searches = !cost.searches().isEmpty();
       if (taken.size() < MemberCosts.MAX_SHAPES
           || (searches && searching < MemberCosts.MAX_SHAPES)) {
-        bytes += cost.shape().length() + CostlySearch.bytes(cost.searches());
+        bytes +=
+            cost.shape().length() + cost.listed().bytes() + CostlySearch.bytes(cost.searches());
         if (bytes > MAX_SHAPE_BYTES) {
           break;
         }

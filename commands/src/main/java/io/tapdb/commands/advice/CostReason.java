@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.query.SearchExample;
+import io.tapdb.replica.shape.ShapeTotals;
 import java.util.List;
 
 /** Why a shape costs what it does, and what its owner can do about it. */
@@ -56,10 +57,14 @@ enum CostReason {
     if (facts.advised) {
       return LACKS_INDEX;
     }
+    if (isLittle(cost.listed().totals()) && !cost.listed().totals().equals(cost.totals())) {
+      // whatever made it costly lies before the window
+      return FREQUENT;
+    }
     if (!cost.searches().isEmpty()) {
       return facts.served ? SERVED : facts.ofTimeSeries ? TIME_SERIES : ofWaste(cost);
     }
-    if (cost.work() < LITTLE_WORK * cost.count()) {
+    if (isLittle(cost.totals())) {
       return FREQUENT;
     }
     if (cost.hinted()) {
@@ -68,8 +73,12 @@ enum CostReason {
     boolean skips =
         hasField(cost.shape(), "skip", "$skip")
             && !hasField(cost.shape(), "$group", "$count")
-            && cost.returned() < cost.work() / RETURNED_PART;
+            && cost.totals().returned() < cost.work() / RETURNED_PART;
     return skips ? SKIP : facts.ofTimeSeries ? TIME_SERIES : NEEDED;
+  }
+
+  private static boolean isLittle(ShapeTotals totals) {
+    return totals.work() < LITTLE_WORK * totals.count();
   }
 
   private static CostReason ofWaste(ShapeCost cost) {

@@ -25,7 +25,8 @@ public final class IndexAdviceCommand extends Command {
           .runsOn(RunsOn.READABLE_MEMBER)
           .build();
 
-  private static final Set<String> FIELDS = Set.of("limit", "database", "collection");
+  private static final Set<String> FIELDS =
+      Set.of("limit", "database", "collection", "window", "sort");
   private static final int USUAL_LIMIT = 20;
   private static final int MAX_LIMIT = 100;
   private static final long TIMEOUT_MILLIS = 5000;
@@ -53,11 +54,12 @@ public final class IndexAdviceCommand extends Command {
           ErrorCode.BAD_VALUE, "'limit' must be from 1 to " + MAX_LIMIT + ", not " + limit);
     }
     Scope scope = Scope.of(arguments);
+    Listing listing = Listing.of(arguments);
     SetAdvice advice = new SetAdvice(data, clock, costs, invocation, scope, (int) limit);
     members.askAll(
         invocation,
-        scope.write(new DocWriter().put("_queryCosts", 1)).build(),
+        scope.write(new DocWriter().put("_queryCosts", listing.encode())).build(),
         TIMEOUT_MILLIS,
-        answers -> invocation.reply(advice.of(members.localHost(), answers)));
+        answers -> invocation.reply(advice.of(listing, members.localHost(), answers)));
   }
 }

@@ -14,7 +14,9 @@ import java.util.Set;
  * What one member knows of the costs of queries and the uses of indexes.
  *
  * @param sinceMillis when it began to count the uses
- * @param shapes its costliest shapes
+ * @param shapesSinceMillis from when on the listing counts executions; 0 if the member is too old
+ *     to say
+ * @param shapes its costliest shapes, and the first of the listing
  * @param used the indexes that it has used, each by its {@link #id}
  * @param hinted those of them that a hint has named
  * @param hasAllShapes whether its parameters let all executions count
@@ -22,6 +24,7 @@ import java.util.Set;
  */
 record MemberCosts(
     long sinceMillis,
+    long shapesSinceMillis,
     List<ShapeCost> shapes,
     Set<Long> used,
     Set<Long> hinted,
@@ -40,6 +43,7 @@ record MemberCosts(
     DocWriter reply =
         new DocWriter(4096)
             .putDate("since", sinceMillis)
+            .putDate("shapesSince", shapesSinceMillis)
             .put("hasAllShapes", hasAllShapes)
             .put("hasAllUses", hasAllUses)
             .openArray("shapes");
@@ -51,10 +55,11 @@ record MemberCosts(
     return reply.close();
   }
 
-  static MemberCosts decode(Doc reply) {
+  static MemberCosts decode(Doc reply, Listing listing) {
     return new MemberCosts(
         reply.get("since").int64(),
-        reply.get("shapes").doc().values(row -> ShapeCost.decode(row.doc())),
+        reply.has("shapesSince") ? reply.get("shapesSince").int64() : 0,
+        reply.get("shapes").doc().values(row -> ShapeCost.decode(row.doc(), listing)),
         new HashSet<>(reply.get("used").doc().values(Value::int64)),
         new HashSet<>(reply.get("hinted").doc().values(Value::int64)),
         reply.get("hasAllShapes").bool(),

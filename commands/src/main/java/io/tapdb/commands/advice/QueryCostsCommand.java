@@ -29,7 +29,11 @@ public final class QueryCostsCommand extends Command {
 
   @Override
   public void run(Invocation invocation) {
-    Scope scope = Scope.of(Arguments.strict(invocation.command(), FIELDS));
-    invocation.reply(costs.collect(scope, shape -> true, invocation.operation()).encode());
+    Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
+    Listing listing = Listing.decode(arguments.first());
+    invocation.reply(
+        costs
+            .collect(Scope.of(arguments), listing, shape -> true, invocation.operation())
+            .encode());
   }
 }

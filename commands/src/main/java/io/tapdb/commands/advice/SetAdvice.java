@@ -60,9 +60,9 @@ final class SetAdvice {
   }
 
   /** The reply, given the answers of the other members. The data must be open. */
-  DocWriter of(String localHost, List<MemberPoll.Answer> answers) {
-    add(localHost, localCosts.collect(scope, this::isVisible, invocation.operation()));
-    answers.forEach(this::add);
+  DocWriter of(Listing listing, String localHost, List<MemberPoll.Answer> answers) {
+    add(localHost, localCosts.collect(scope, listing, this::isVisible, invocation.operation()));
+    answers.forEach(answer -> add(answer, listing));
     List<ShapeCost> shapes =
         ShapeCost.summed(
             members.stream()
@@ -72,7 +72,7 @@ final class SetAdvice {
     List<Proposal> all = advice(shapes);
     List<Proposal> proposals = all.subList(0, Math.min(limit, all.size()));
     warnOfFullCollections(proposals);
-    write(shapes, proposals, cost -> reason(cost, all), reply);
+    write(listing.sorted(shapes), proposals, cost -> reason(cost, all), reply);
     drops.write(
         scope.in(data.engine().databases().catalog()).stream()
             .filter(each -> ShapeReport.mayInspect(invocation, each.namespace()))
@@ -86,10 +86,16 @@ final class SetAdvice {
     return ShapeReport.maySee(invocation, shape);
   }
 
-  private void add(MemberPoll.Answer answer) {
+  private void add(MemberPoll.Answer answer, Listing listing) {
     if (answer.reply() != null) {
       invocation.operation().memory().grow(2L * answer.reply().length(), "the costs of a member");
-      add(answer.host(), MemberCosts.decode(answer.reply()));
+      MemberCosts costs = MemberCosts.decode(answer.reply(), listing);
+      add(answer.host(), costs);
+      if (listing.window() != null && costs.shapesSinceMillis() == 0) {
+        warnings.add(
+            answer.host()
+                + " runs a version without time windows, and its queries are missing from the shapes");
+      }
       return;
     }
     memberRows.add(new DocWriter().put("host", answer.host()).put("error", answer.error()).build());
@@ -99,7 +105,11 @@ final class SetAdvice {
   private void add(String host, MemberCosts costs) {
     members.add(costs);
     drops.add(host, costs);
-    memberRows.add(new DocWriter().put("host", host).putDate("since", costs.sinceMillis()).build());
+    DocWriter row = new DocWriter().put("host", host).putDate("since", costs.sinceMillis());
+    if (costs.shapesSinceMillis() != 0) {
+      row.putDate("shapesSince", costs.shapesSinceMillis());
+    }
+    memberRows.add(row.build());
     if (!costs.hasAllShapes()) {
       warnings.add(host + " leaves queries out, as its parameters internalQueryStats... say");
     }
@@ -177,7 +187,7 @@ final class SetAdvice {
     }
   }
 
-  /** The costliest shapes are shown, and all others that an index is advised for. */
+  /** The first shapes are shown, and all others that an index is advised for. */
   private void write(
       List<ShapeCost> shapes,
       List<Proposal> proposals,
@@ -208,6 +218,7 @@ final class SetAdvice {
               "command",
               ShellText.createIndex(index.namespace(), index.key(), each.advice.options()))
           .put("workSaved", each.advice.saving())
+          .put("work", each.savings.keySet().stream().mapToLong(ShapeCost::work).sum())
           .putTexts(
               "shapes",
               each.savings.keySet().stream()

@@ -5,7 +5,9 @@ import io.tapdb.document.CostlySearch;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.shape.ShapeEntry;
+import io.tapdb.replica.shape.ShapeTotals;
 import io.tapdb.replica.shape.Tally;
+import io.tapdb.replica.shape.TimeWindow;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,37 +18,36 @@ import java.util.stream.Stream;
 /**
  * What the executions of one shape have cost, from whichever clients.
  *
+ * @param totals of all executions
+ * @param listed those that the {@link Listing} counts
  * @param hinted whether an execution has had a hint
  * @param searches they have values, so they go to other members only
  */
 record ShapeCost(
     Doc shape,
-    long count,
-    long micros,
-    long maxMicros,
-    long keys,
-    long documents,
-    long returned,
+    ShapeTotals totals,
+    ShapeUse listed,
     long latestMillis,
     boolean hinted,
     List<CostlySearch> searches) {
 
   /** The most work comes first, and then the most time. */
   static final Comparator<ShapeCost> COSTLIEST_FIRST =
-      Comparator.comparingLong(ShapeCost::work).thenComparingLong(ShapeCost::micros).reversed();
+      Comparator.comparingLong(ShapeCost::work)
+          .thenComparingLong(cost -> cost.totals.micros())
+          .reversed();
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  static ShapeCost of(ShapeEntry.Snapshot entry, long nowMillis, long nowNanos) {
+  static ShapeCost of(ShapeEntry.Snapshot entry, TimeWindow window, long nowMillis, long nowNanos) {
     Tally tally = entry.tally();
     return new ShapeCost(
         entry.key().shape(),
-        tally.count(),
-        tally.sum(Tally.Metric.MICROS),
-        tally.max(Tally.Metric.MICROS),
-        tally.sum(Tally.Metric.KEYS),
-        tally.sum(Tally.Metric.DOCUMENTS),
-        tally.sum(Tally.Metric.RETURNED),
+        tally.totals(),
+        ShapeUse.of(
+            window == null ? tally.totals() : entry.within(window, nowNanos),
+            entry.key().appName(),
+            entry.plan()),
         nowMillis - (nowNanos - tally.latestNanos()) / NANOS_PER_MILLI,
         entry.key().hasHint(),
         entry.searches());
@@ -73,37 +74,27 @@ record ShapeCost(
     }
     return new ShapeCost(
         shape,
-        count + other.count,
-        micros + other.micros,
-        Math.max(maxMicros, other.maxMicros),
-        keys + other.keys,
-        documents + other.documents,
-        returned + other.returned,
+        totals.plus(other.totals),
+        latestMillis >= other.latestMillis ? listed.plus(other.listed) : other.listed.plus(listed),
         Math.max(latestMillis, other.latestMillis),
         hinted || other.hinted,
         all);
   }
 
   long work() {
-    return keys + documents;
+    return totals.work();
   }
 
   /** Writes what a client may see of it. */
   DocWriter write(DocWriter into) {
-    return into.put("queryShape", shape)
-        .put("execCount", count)
-        .put("totalExecMicros", micros)
-        .put("maxExecMicros", maxMicros)
-        .put("keysExamined", keys)
-        .put("docsExamined", documents)
-        .put("docsReturned", returned)
-        .put("work", work())
-        .putDate("latestSeenTimestamp", latestMillis);
+    return listed.write(into.put("queryShape", shape)).putDate("latestSeenTimestamp", latestMillis);
   }
 
   /** All of it, for another member. */
   Doc encode() {
-    DocWriter row = write(new DocWriter()).put("hinted", hinted).openArray("searches");
+    DocWriter row = totals.write(new DocWriter().put("queryShape", shape));
+    listed.write(row.open("listed")).close();
+    row.putDate("latestSeenTimestamp", latestMillis).put("hinted", hinted).openArray("searches");
     for (CostlySearch search : searches) {
       row.addOpen()
           .put("kind", search.kind())
@@ -116,15 +107,13 @@ record ShapeCost(
     return row.close().build();
   }
 
-  static ShapeCost decode(Doc row) {
+  /** A member of version 0.8.0 knows no windows, so only a listing without one counts its row. */
+  static ShapeCost decode(Doc row, Listing listing) {
+    ShapeUse ofOlder = listing.window() == null ? ShapeUse.read(row) : ShapeUse.NONE;
     return new ShapeCost(
         row.get("queryShape").doc(),
-        row.get("execCount").int64(),
-        row.get("totalExecMicros").int64(),
-        row.get("maxExecMicros").int64(),
-        row.get("keysExamined").int64(),
-        row.get("docsExamined").int64(),
-        row.get("docsReturned").int64(),
+        ShapeTotals.read(row),
+        row.has("listed") ? ShapeUse.read(row.get("listed").doc()) : ofOlder,
         row.get("latestSeenTimestamp").int64(),
         row.has("hinted") && row.get("hinted").bool(),
         row.get("searches").doc().values(search -> decodeSearch(search.doc())));

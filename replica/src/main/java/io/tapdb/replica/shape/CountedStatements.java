@@ -106,7 +106,7 @@ public final class CountedStatements {
     if (isBulk) {
       own = Fingerprint.mix(Fingerprint.mix(own, namespace.database()), namespace.collection());
     }
-    if (!stats.addIfKnown(own, done)) {
+    if (!stats.addIfKnown(own, done, request)) {
       Doc client = request.connection().clientMetadata();
       stats.add(
           own, () -> ShapeKey.of(namespace, command, name -> field(statement, name), client), done);

@@ -24,6 +24,9 @@ final class Execution {
   long endNanos;
   List<CostlySearch> searches = List.of();
 
+  /** The summary of its plan. It is up to date only if the entry is new or wants a sample. */
+  String plan = "";
+
   /** The fields from here to {@link #statements} count only if it is a write. */
   boolean writes;
 

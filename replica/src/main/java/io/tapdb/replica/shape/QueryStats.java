@@ -23,8 +23,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Counts the reads and writes of a node by their shapes. A request of a busy shape allocates
- * nothing here, reads no clock, and writes only to memory of its own thread. Thread-safe.
+ * Counts the reads and writes of a node by their shapes. Apart from one in each second, a request
+ * of a busy shape allocates nothing here, reads no clock, and writes only to memory of its own
+ * thread. Thread-safe.
  */
 public final class QueryStats {
   /** The statistics take at most the heap divided by this, so that a report of all of them fits. */
@@ -41,6 +42,7 @@ public final class QueryStats {
   private final NodeClock clock;
   private final RandomGenerator random;
   private final long heapBytes;
+  private final long startNanos;
   private final ShapeStore store;
   private final LongAdder leftOut = new LongAdder();
   private final LongAdder tooLarge = new LongAdder();
@@ -68,6 +70,7 @@ public final class QueryStats {
     this.clock = clock;
     this.random = random;
     this.heapBytes = heapBytes;
+    this.startNanos = clock.nanos();
     this.store =
         new ShapeStore(
             node.child("queryStats", heapBytes / HEAP_SHARE + ShapeStore.maxAliasBytes(heapBytes))
@@ -124,7 +127,14 @@ public final class QueryStats {
       done.firstResponseNanos = done.nanos;
     }
     if ((failure == null || wasStopped(done, failure)) && takes(done)) {
-      count(command, request.database(), request.command(), request.connection(), done);
+      long fingerprint = fingerprint(request);
+      if (!addIfKnown(fingerprint, done, request)) {
+        Doc client = request.connection().clientMetadata();
+        add(
+            fingerprint,
+            () -> ShapeKey.of(command, request.database(), request.command(), client),
+            done);
+      }
     }
   }
 
@@ -189,11 +199,12 @@ public final class QueryStats {
       String database = request.database();
       Doc query = request.command();
       Connection connection = request.connection();
+      batch.plan = request.planSummary();
       cursor.begin(
           batch,
           done -> {
             done.stripe = scratch().stripe;
-            count(command, database, query, connection, done);
+            countCursor(command, database, query, connection, done);
           });
     }
     cursor.release();
@@ -212,10 +223,13 @@ public final class QueryStats {
     return Fingerprint.of(Fingerprint.mix(connection.clientHash(), database), request);
   }
 
-  private void count(
+  private void countCursor(
       String command, String database, Doc request, Connection connection, Execution done) {
     long fingerprint = fingerprint(database, request, connection);
-    if (!addIfKnown(fingerprint, done)) {
+    ShapeEntry entry = store.find(fingerprint);
+    if (entry != null) {
+      store.add(entry, done);
+    } else {
       add(
           fingerprint,
           () -> ShapeKey.of(command, database, request, connection.clientMetadata()),
@@ -223,9 +237,17 @@ public final class QueryStats {
     }
   }
 
-  /** Counts an execution if its fingerprint has an entry. */
-  boolean addIfKnown(long fingerprint, Execution done) {
+  /**
+   * Counts an execution if its fingerprint has an entry. Otherwise it only gives it its plan.
+   *
+   * @param request the request that has just executed it
+   */
+  boolean addIfKnown(long fingerprint, Execution done, RunningOperation request) {
     ShapeEntry entry = store.find(fingerprint);
+    if (entry == null || entry.wantsSample(done)) {
+      // in a bulk write, an insert would get the plan of the statement before it
+      done.plan = done.writes && done.inserted > 0 ? "" : request.planSummary();
+    }
     if (entry != null) {
       store.add(entry, done);
     }
@@ -285,6 +307,11 @@ public final class QueryStats {
   /** For how long the uses of an index have to be counted before it may be called spare. */
   public long watchSeconds() {
     return settings.watchSeconds.get();
+  }
+
+  /** When the counting began, by the node's monotonic clock. */
+  public long startNanos() {
+    return startNanos;
   }
 
   /** What the entries have now, one after the other. */

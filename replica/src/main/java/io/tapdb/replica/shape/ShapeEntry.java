@@ -7,24 +7,42 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * The statistics of one {@link ShapeKey}. They begin as one tally under the entry's lock. Once the
- * entry is busy, each thread counts in a stripe that it shares with no other. Thread-safe.
+ * entry is busy, each thread counts in a stripe that it shares with no other. The first execution
+ * of each second takes the lock all the same: it leaves its plan as a sample, and moves the {@link
+ * Timeline} on. Thread-safe.
  */
 public final class ShapeEntry {
   private static final int STRIPES = 64;
   private static final int BUSY_FROM = 256;
 
   /** An entry with its places in the store, without its key and tallies. */
-  private static final int BYTES = 256;
+  private static final int BYTES = 320;
 
   private static final int STRIPES_BYTES = 32 + 4 * STRIPES;
+  private static final int MAX_PLAN_CHARS = 300;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final double HALF_LIFE_NANOS = 6 * 3600 * 1e9;
 
   /**
    * What an entry had at one moment.
    *
    * @param searches they have values, which no client may see
+   * @param plan the summary of the plan of a recent execution; empty if none had a plan
    */
-  public record Snapshot(ShapeKey key, Tally tally, long firstNanos, List<CostlySearch> searches) {}
+  public record Snapshot(
+      ShapeKey key,
+      Tally tally,
+      long firstNanos,
+      List<CostlySearch> searches,
+      String plan,
+      Timeline timeline) {
+
+    /** The figures of the executions within a window. */
+    public ShapeTotals within(TimeWindow window, long nowNanos) {
+      return timeline.within(
+          window, TimeWindow.minuteOf(nowNanos), tally.sinceMark(timeline.closed()));
+    }
+  }
 
   private final boolean writes;
   private final long firstNanos;
@@ -33,7 +51,10 @@ public final class ShapeEntry {
   private volatile ShapeKey key;
 
   private volatile AtomicReferenceArray<Tally> stripes;
+  private volatile long nextSampleNanos;
   private Tally shared;
+  private Timeline timeline;
+  private String plan = "";
   private List<CostlySearch> searches = List.of();
   private long bytes;
 
@@ -41,7 +62,14 @@ public final class ShapeEntry {
     this.key = key;
     this.writes = first.writes;
     this.firstNanos = first.endNanos;
+    this.nextSampleNanos = first.endNanos;
     this.shared = new Tally(writes);
+    this.timeline = Timeline.from(TimeWindow.minuteOf(first.endNanos));
+  }
+
+  /** Whether an execution that is about to be counted has to bring its plan. */
+  boolean wantsSample(Execution done) {
+    return done.endNanos - nextSampleNanos >= 0;
   }
 
   boolean isDropped() {
@@ -52,7 +80,7 @@ public final class ShapeEntry {
   long add(Execution done) {
     AtomicReferenceArray<Tally> all = stripes;
     Tally own = all == null ? null : all.get(done.stripe & (STRIPES - 1));
-    if (own != null && done.searches.isEmpty()) {
+    if (own != null && done.searches.isEmpty() && !wantsSample(done)) {
       if (own.tryClaim()) {
         own.add(done);
         own.release();
@@ -72,6 +100,9 @@ public final class ShapeEntry {
     if (shared.count() == 0) {
       bytes += BYTES + key.document().length() + Tally.bytes(writes);
     }
+    if (wantsSample(done)) {
+      sample(done);
+    }
     shared.add(done);
     if (done.searches.isEmpty()) {
       addStripe(done.stripe & (STRIPES - 1));
@@ -81,6 +112,20 @@ public final class ShapeEntry {
       bytes += CostlySearch.bytes(searches);
     }
     return bytes - before;
+  }
+
+  private void sample(Execution done) {
+    bytes -= timeline.bytes() + plan.length();
+    long minute = TimeWindow.minuteOf(done.endNanos);
+    if (minute > timeline.openMinute()) {
+      timeline = timeline.next(sum(true).sinceMark(timeline.closed()), minute);
+    }
+    if (!done.plan.isEmpty()) {
+      boolean fits = done.plan.length() <= MAX_PLAN_CHARS;
+      plan = fits ? done.plan : done.plan.substring(0, MAX_PLAN_CHARS) + "...";
+    }
+    bytes += timeline.bytes() + plan.length();
+    nextSampleNanos = (Math.floorDiv(done.endNanos, NANOS_PER_SECOND) + 1) * NANOS_PER_SECOND;
   }
 
   private void addStripe(int stripe) {
@@ -99,8 +144,16 @@ public final class ShapeEntry {
     if (isDropped() || shared.count() == 0) {
       return null;
     }
+    return new Snapshot(key, sum(false), firstNanos, searches, plan, timeline);
+  }
+
+  /** Adds up its tallies, and may {@link Tally#mark} each at the moment at which it is read. */
+  private Tally sum(boolean marks) {
     Tally sum = new Tally(writes);
     sum.add(shared);
+    if (marks) {
+      shared.mark();
+    }
     for (int i = 0; stripes != null && i < STRIPES; i++) {
       Tally stripe = stripes.get(i);
       if (stripe != null) {
@@ -108,10 +161,13 @@ public final class ShapeEntry {
           // its thread waits for nothing, and is done in nanoseconds
         }
         sum.add(stripe);
+        if (marks) {
+          stripe.mark();
+        }
         stripe.release();
       }
     }
-    return new Snapshot(key, sum, firstNanos, searches);
+    return sum;
   }
 
   /** How much it is worth keeping: its work and executions, halved for each six hours of rest. */
@@ -141,6 +197,8 @@ public final class ShapeEntry {
     key = null;
     stripes = null;
     shared = null;
+    timeline = null;
+    plan = "";
     searches = List.of();
     return bytes;
   }

@@ -17,6 +17,7 @@ import io.tapdb.engine.query.ResolvedView;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.replica.parameter.QueryShape;
 import io.tapdb.replica.parameter.ShownQueryShape;
+import io.tapdb.replica.port.Connection;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -121,6 +122,11 @@ public record ShapeKey(Doc document) {
 
   public Doc shape() {
     return document.get("queryShape").doc();
+  }
+
+  /** The name that the client gives its application; empty if it gives none. */
+  public String appName() {
+    return document.has("client") ? Connection.appName(document.get("client").doc()) : "";
   }
 
   public boolean hasHint() {

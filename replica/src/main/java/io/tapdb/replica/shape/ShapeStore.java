@@ -29,7 +29,7 @@ final class ShapeStore {
   private static final int WAYS = 4;
 
   /** An alias with what is left of its entry when that is dropped. */
-  private static final int ALIAS_BYTES = 88;
+  private static final int ALIAS_BYTES = 104;
 
   private static final int COMPARED = 24;
 

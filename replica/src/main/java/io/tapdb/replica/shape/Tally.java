@@ -51,7 +51,8 @@ public final class Tally {
   private static final int SORTED = 4;
   private static final int TRIED_PLANS = 5;
   private static final int CACHED_PLAN = 6;
-  private static final int FIRST_METRIC = 7;
+  private static final int RECENT_MAX_MICROS = 7;
+  private static final int FIRST_METRIC = 8;
 
   /** The slots of a metric after its sum. The squares are a double. */
   private static final int MAX = 1;
@@ -101,6 +102,7 @@ public final class Tally {
     long micros = done.nanos / NANOS_PER_MICRO;
     slots[COUNT]++;
     slots[LAST_MICROS] = micros;
+    slots[RECENT_MAX_MICROS] = Math.max(slots[RECENT_MAX_MICROS], micros);
     slots[LATEST_NANOS] = done.endNanos;
     slots[SORTED] += done.sorted ? 1 : 0;
     slots[TRIED_PLANS] += done.triedPlans ? 1 : 0;
@@ -143,6 +145,7 @@ public final class Tally {
       slots[LAST_MICROS] = other.slots[LAST_MICROS];
       slots[LATEST_NANOS] = other.latestNanos();
     }
+    slots[RECENT_MAX_MICROS] = Math.max(slots[RECENT_MAX_MICROS], other.slots[RECENT_MAX_MICROS]);
     for (int at : new int[] {COUNT, SORTED, TRIED_PLANS, CACHED_PLAN}) {
       slots[at] += other.slots[at];
     }
@@ -162,6 +165,30 @@ public final class Tally {
 
   public long max(Metric metric) {
     return slots[metric.at + MAX];
+  }
+
+  /** Its main figures. */
+  public ShapeTotals totals() {
+    return new ShapeTotals(
+        count(),
+        sum(Metric.MICROS),
+        max(Metric.MICROS),
+        sum(Metric.KEYS),
+        sum(Metric.DOCUMENTS),
+        sum(Metric.RETURNED));
+  }
+
+  /**
+   * The figures of the executions since {@link #mark}.
+   *
+   * @param atMark its totals at that time
+   */
+  ShapeTotals sinceMark(ShapeTotals atMark) {
+    return totals().without(atMark, slots[RECENT_MAX_MICROS]);
+  }
+
+  void mark() {
+    slots[RECENT_MAX_MICROS] = 0;
   }
 
   /** The keys and documents that were examined. */

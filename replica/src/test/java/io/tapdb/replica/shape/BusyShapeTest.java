@@ -11,11 +11,13 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.replica.parameter.QueryStatsSettings;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.OperationTimes;
 import io.tapdb.replica.port.RunningOperation;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** What the statistics cost a shape that many threads execute all the time. */
@@ -71,6 +73,24 @@ class BusyShapeTest {
 
     // an object in each run would take 16 bytes
     assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(4L * RUNS);
+  }
+
+  @Test
+  void aWindowLeavesOutTheEarlierExecutionsOfABusyShape() {
+    run(ended(read(1), 9));
+    nanos += TimeUnit.MINUTES.toNanos(10);
+    run(ended(read(2), 4));
+
+    ShapeEntry.Snapshot entry = stats.snapshots().findFirst().orElseThrow();
+    assertThat(entry.within(TimeWindow.FIVE_MINUTES, nanos))
+        .isEqualTo(new ShapeTotals(RUNS, 4000L * RUNS, 4000, RUNS, RUNS, 0));
+    assertThat(entry.within(TimeWindow.HOUR, nanos)).isEqualTo(entry.tally().totals());
+  }
+
+  private RunningOperation ended(RunningOperation read, int afterMillis) {
+    nanos += TimeUnit.MILLISECONDS.toNanos(afterMillis);
+    read.ended(OperationTimes.Part.PLAN);
+    return read;
   }
 
   private void readFrom(String collection, int documents) {

@@ -31,7 +31,10 @@
   const section = (title, lines) => (lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${plain(line)}`)]);
 
   const adviceText = ({ shapes, create, drop, warnings }) => {
-    const number = (hash) => `#${shapes.findIndex((one) => one.queryShapeHash === hash) + 1}`;
+    const number = (hash) => {
+      const place = shapes.findIndex((one) => one.queryShapeHash === hash);
+      return place < 0 ? 'a shape from before the window' : `#${place + 1}`;
+    };
     const shapeLines = ({ queryShapeHash, ns, queryShape: { cmdNs, command, ...parts }, work, execCount, totalExecMicros, explanation }) => [
       `${number(queryShapeHash)} ${command} ${ns} ${JSON.stringify(parts)}`,
       `   work ${work}, executions ${execCount}, ${Math.round(Number(totalExecMicros) / 1000)} ms`,

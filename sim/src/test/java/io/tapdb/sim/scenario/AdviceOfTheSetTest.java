@@ -44,6 +44,17 @@ class AdviceOfTheSetTest {
       }
       assertThat(advice(primary, "warnings")).doesNotContain("did not answer");
 
+      set.advance(400_000);
+      others.getLast().ok("{find: 'c', filter: {a: 6}" + NEAREST);
+      assertThat(
+              primary.ok("admin", "{indexAdvice: 1, window: '5m'}").get("shapes").doc().documents())
+          .singleElement()
+          .satisfies(
+              shape -> {
+                assertThat(shape.get("work").int64()).isEqualTo(200);
+                assertThat(shape.get("planSummary").string()).isEqualTo("COLLSCAN");
+              });
+
       others.getFirst().kill();
       set.advance(3000);
       assertThat(advice(primary, "warnings"))
