@@ -17,8 +17,10 @@ import io.tapdb.links.clone.Relays;
 import io.tapdb.links.cluster.ClusterLinkFactory;
 import io.tapdb.links.cluster.ClusterReplication;
 import io.tapdb.links.cluster.DisplacedDocuments;
+import io.tapdb.links.cluster.LostWrites;
 import io.tapdb.links.cluster.OwnBuilds;
 import io.tapdb.links.cluster.ReplicaLevels;
+import io.tapdb.links.cluster.TakeoverHealth;
 import io.tapdb.links.feed.FeedContext;
 import io.tapdb.links.feed.FeedRules;
 import io.tapdb.links.feed.Feeds;
@@ -96,6 +98,7 @@ public final class LinkAssembly {
             node.clock(),
             node.log(),
             ports.stores().rollbackFiles());
+    LostWrites lostWrites = new LostWrites(ports.stores().rollbackFiles(), node.clock());
     ClusterLinkFactory factory =
         new ClusterLinkFactory(
             node.data(),
@@ -104,17 +107,24 @@ public final class LinkAssembly {
             node.failPoints(),
             new OwnBuilds(node.data(), node.bugs(), node.clock(), node.log()),
             displaced,
-            new ReplicaLevels(node.levels(), node.access(), node.clock()));
-    return new ClusterReplication(
-        node.data(),
-        node.member(),
-        node.parameters(),
-        node.levels(),
-        node.clock(),
-        node.log(),
-        links.feeds(),
-        links.links(),
-        factory);
+            new ReplicaLevels(node.levels(), node.access(), node.clock()),
+            lostWrites);
+    ClusterReplication replication =
+        new ClusterReplication(
+            node.data(),
+            node.member(),
+            node.parameters(),
+            node.levels(),
+            node.clock(),
+            node.log(),
+            links.feeds(),
+            links.links(),
+            factory,
+            lostWrites);
+    links
+        .health()
+        .alsoRun(new TakeoverHealth(node.data(), node.member(), ports.peers(), replication)::find);
+    return replication;
   }
 
   static Jobs jobs(NodeContext node, Feeds feeds, JobStates states) {

@@ -16,6 +16,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Exposure;
 import io.tapdb.replica.health.Finding;
+import io.tapdb.replica.health.TakeoverFindings;
 import io.tapdb.replica.load.LoadWatch;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.ProcessFacts;
@@ -71,6 +72,8 @@ public final class HealthCheck {
     List<Finding> warnings =
         new ArrayList<>(findings.stream().filter(DamageFinding::isHarmless).toList());
     findings.removeIf(DamageFinding::isHarmless);
+    findings.stream().filter(TakeoverFindings::isOne).forEach(warnings::add);
+    findings.removeIf(TakeoverFindings::isOne);
     Exposure.of(access.settings(), member.isInSet(), process)
         .map(Exposure::finding)
         .ifPresent(warnings::add);

@@ -5,6 +5,7 @@ import io.tapdb.document.Printable;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.replica.health.Finding;
+import io.tapdb.replica.health.TakeoverFindings;
 import io.tapdb.replica.port.Deployment.Supervisor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +29,7 @@ record ProcessRemedies(Supervisor runBy) {
           case "memberTooOld" -> restart(name(facts.get("host")), "after an upgrade");
           case "parameterDiffers" ->
               restart(name(facts.get("host")), "with the same " + name(facts.get("parameter")));
+          case TakeoverFindings.WRITES_LOST -> listRollbacks(name(facts.get("host")));
           case "accessControlOff" ->
               runBy == Supervisor.LAUNCHER
                   ? "tapdb start OPTIONS --auth --keyFile FILE  # each member"
@@ -51,6 +53,16 @@ record ProcessRemedies(Supervisor runBy) {
           "docker start CONTAINER  # that of " + host + "; docker logs says why it ended";
       case KUBERNETES ->
           "kubectl describe pod " + pod(host) + "  # says why Kubernetes does not bring it back";
+    };
+  }
+
+  private String listRollbacks(String host) {
+    String list = "tapdb rollback list --dbpath ";
+    return switch (runBy) {
+      case LAUNCHER, CLUSTER -> list + "DIR  # on " + host;
+      case SYSTEMD -> "sudo -u tapdb " + list + "/var/lib/tapdb  # on " + host;
+      case CONTAINER -> "docker exec CONTAINER " + list + "/data  # on " + host;
+      case KUBERNETES -> "kubectl exec " + pod(host) + " -- " + list + "/data/db";
     };
   }
 

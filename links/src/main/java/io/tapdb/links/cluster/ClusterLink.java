@@ -52,6 +52,7 @@ final class ClusterLink implements LinkDefinition {
   private final DisplacedDocuments displaced;
   private final CatalogRounds catalogs;
   private final OriginDefinitions definitions;
+  private final LostWrites lostWrites;
   private final LinkTarget target;
   private final OriginProgress progress = new OriginProgress();
 
@@ -61,13 +62,15 @@ final class ClusterLink implements LinkDefinition {
       String address,
       DisplacedDocuments displaced,
       CatalogRounds catalogs,
-      OriginDefinitions definitions) {
+      OriginDefinitions definitions,
+      LostWrites lostWrites) {
     this.data = data;
     this.feeds = feeds;
     this.address = address;
     this.displaced = displaced;
     this.catalogs = catalogs;
     this.definitions = definitions;
+    this.lostWrites = lostWrites;
     this.target = LinkTarget.cluster(LinkSteps.LINK, definitions);
   }
 
@@ -197,7 +200,20 @@ final class ClusterLink implements LinkDefinition {
     if (status.lag() != null) {
       progress.originReached(status.lag().originCommitted());
     }
-    return ReplicaNote.of(status, feeds.origin().members());
+    return ReplicaNote.of(
+        status,
+        feeds.origin().members(),
+        takeovers().own(),
+        lostWrites.recentTotal(catalog().cluster()));
+  }
+
+  @Override
+  public boolean isObsolete() {
+    return takeovers().leaveNothingToFollow(offers());
+  }
+
+  private Takeovers takeovers() {
+    return new Takeovers(catalog().cluster().all());
   }
 
   private Catalog catalog() {

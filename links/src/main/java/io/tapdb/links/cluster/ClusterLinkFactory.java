@@ -15,6 +15,7 @@ public final class ClusterLinkFactory {
   private final OwnBuilds builds;
   private final DisplacedDocuments displaced;
   private final ReplicaLevels levels;
+  private final LostWrites lostWrites;
 
   public ClusterLinkFactory(
       NodeData data,
@@ -23,7 +24,8 @@ public final class ClusterLinkFactory {
       FailPoints failPoints,
       OwnBuilds builds,
       DisplacedDocuments displaced,
-      ReplicaLevels levels) {
+      ReplicaLevels levels,
+      LostWrites lostWrites) {
     this.data = data;
     this.member = member;
     this.feeds = feeds;
@@ -31,12 +33,13 @@ public final class ClusterLinkFactory {
     this.builds = builds;
     this.displaced = displaced;
     this.levels = levels;
+    this.lostWrites = lostWrites;
   }
 
   ClusterLink create(String address) {
     CatalogRounds catalogs = new CatalogRounds(data, member, builds, displaced, levels);
     OriginDefinitions definitions =
         new OriginDefinitions(data, failPoints, builds, displaced, catalogs);
-    return new ClusterLink(data, feeds, address, displaced, catalogs, definitions);
+    return new ClusterLink(data, feeds, address, displaced, catalogs, definitions, lostWrites);
   }
 }

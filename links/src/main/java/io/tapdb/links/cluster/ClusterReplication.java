@@ -44,6 +44,7 @@ public final class ClusterReplication {
   private final Feeds feeds;
   private final Links links;
   private final ClusterLinkFactory factory;
+  private final LostWrites lostWrites;
   private final AtomicBoolean raisesLevel = new AtomicBoolean();
   private final Set<String> explained = new HashSet<>();
   private volatile String levelRefusal = "";
@@ -60,7 +61,8 @@ public final class ClusterReplication {
       NodeLog log,
       Feeds feeds,
       Links links,
-      ClusterLinkFactory factory) {
+      ClusterLinkFactory factory,
+      LostWrites lostWrites) {
     this.data = data;
     this.member = member;
     this.parameters = parameters;
@@ -70,6 +72,7 @@ public final class ClusterReplication {
     this.feeds = feeds;
     this.links = links;
     this.factory = factory;
+    this.lostWrites = lostWrites;
   }
 
   /** Serves replicas and follows the origin from now on, as the parameters say. */
@@ -100,6 +103,17 @@ public final class ClusterReplication {
   /** What the parameters make of this node. */
   public Sides sides() {
     return parameters.clusterReplication.sides();
+  }
+
+  LostWrites lostWrites() {
+    return lostWrites;
+  }
+
+  /** Whether it names an origin, though it has taken everything over. The data must be open. */
+  boolean hasObsoleteLink() {
+    return sides().replica()
+        && new Takeovers(data.engine().databases().catalog().cluster().all())
+            .leaveNothingToFollow(offers());
   }
 
   Feeds feeds() {

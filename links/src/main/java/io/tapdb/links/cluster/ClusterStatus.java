@@ -103,6 +103,7 @@ final class ClusterStatus {
     replication.progress().write(link.row(), reply);
     reply.putDocs("tasks", TaskRows.of(link, tasks));
     link.writeSkipped(reply);
+    reply.putDocs("lost", replication.lostWrites().rows(catalog.cluster()));
     metrics(link, seconds);
   }
 
@@ -138,12 +139,16 @@ final class ClusterStatus {
   }
 
   private void origin() {
+    Takeovers takeovers = new Takeovers(catalog.cluster().all());
     reply.put("originState", originState()).openArray("replicas");
     for (FeedHolds.Row reader : replication.feeds().holds().readers()) {
       if (ReplicaNote.isOfReplica(reader)) {
         ReplicaNote note = new ReplicaNote(reader.note());
         note.write(reply.addOpen().put("name", reader.name()).put("label", note.label(reader)));
         reply
+            .put(
+                "obsolete",
+                takeovers.leaveNothingToOffer(note.takenOver()) ? Value.TRUE : Value.MISSING)
             .putDate("lastPullTime", reader.lastSeenMillis())
             .putDocs("tasks", tasksOf(note))
             .close();

@@ -18,6 +18,8 @@ import io.tapdb.replica.port.Workers;
 import io.tapdb.replica.sync.MemberPoll;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Finds links that have stopped or fail, and members that would run them differently. */
@@ -37,6 +39,12 @@ public final class LinkHealth {
   private final Workers workers;
   private final Links links;
   private final Peers peers;
+  private volatile Check more = done -> done.accept(List.of());
+
+  /** A search for findings, which begins on a worker and passes them on once, on any thread. */
+  public interface Check {
+    void find(Consumer<List<Finding>> done);
+  }
 
   public LinkHealth(
       NodeData data,
@@ -53,6 +61,11 @@ public final class LinkHealth {
     this.peers = peers;
   }
 
+  /** Adds the findings of a part that is assembled after the links. */
+  public void alsoRun(Check check) {
+    more = check;
+  }
+
   /** Passes on the findings, on any thread. */
   public void find(Consumer<List<Finding>> done) {
     if (member.view().self().filter(Member::isArbiter).isPresent()) {
@@ -62,20 +75,40 @@ public final class LinkHealth {
     }
     DocWriter command = new DocWriter().put("getParameter", 1);
     PARAMETERS.forEach(name -> command.put(name, 1));
+    // both may wait for a member, so they run together
+    AtomicReference<List<MemberPoll.Answer>> answers = new AtomicReference<>();
+    AtomicReference<List<Finding>> others = new AtomicReference<>();
+    AtomicInteger running = new AtomicInteger(2);
+    Runnable ended =
+        () -> {
+          if (running.decrementAndGet() == 0) {
+            workers.execute(() -> done.accept(findings(answers.get(), others.get())));
+          }
+        };
     MemberPoll.ask(
         peers,
         member.view(),
         command.build(),
         TIMEOUT_MILLIS,
-        answers -> workers.execute(() -> done.accept(findings(answers))));
+        all -> {
+          answers.set(all);
+          ended.run();
+        });
+    Consumer<List<Finding>> found =
+        all -> {
+          others.set(all);
+          ended.run();
+        };
+    workers.execute(() -> more.find(found));
   }
 
-  private List<Finding> findings(List<MemberPoll.Answer> answers) {
+  private List<Finding> findings(List<MemberPoll.Answer> answers, List<Finding> others) {
     List<Finding> findings = new ArrayList<>();
     var unused = data.use(() -> links.statuses().forEach(link -> check(link, findings)));
     answers.stream()
         .filter(answer -> answer.reply() != null)
         .forEach(answer -> compare(answer, findings));
+    findings.addAll(others);
     return findings;
   }
 
@@ -83,8 +116,12 @@ public final class LinkHealth {
     LinkLabel label = link.label();
     String subject = "the link from " + label.origin() + " to " + label.target();
     DocWriter facts = new DocWriter().put("origin", label.origin()).put("target", label.target());
-    if (link.state() == LinkState.STOPPED) {
-      String why = link.error().isEmpty() ? "" : " (" + link.error() + ")";
+    String why = link.error().isEmpty() ? "" : " (" + link.error() + ")";
+    if (link.state() == LinkState.STOPPED && link.definition().isObsolete()) {
+      String text = subject + " is STOPPED" + why + "; this set has taken over its databases";
+      into.add(
+          new Finding("linkStopped", text, facts.put("task", link.row().task() + 1).build(), ""));
+    } else if (link.state() == LinkState.STOPPED) {
       into.add(
           new Finding(
               "linkStopped",

@@ -99,6 +99,7 @@ public final class MemberReport {
         status.write(report.addOpen().put("member", host), clock.millis());
         status.writeSkipped(report);
         report.put(FOLLOWS, follows(status));
+        report.put("obsolete", status.definition().isObsolete() ? Value.TRUE : Value.MISSING);
         report.close();
       }
     }

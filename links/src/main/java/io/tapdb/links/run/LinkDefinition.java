@@ -134,6 +134,11 @@ public interface LinkDefinition {
     return true;
   }
 
+  /** Whether a takeover has left it nothing to carry, so that nobody is advised to start it. */
+  default boolean isObsolete() {
+    return false;
+  }
+
   /** Adds the fields that are specific to this kind of link to the link's report. */
   default void describe(DocWriter into) {}
 
