@@ -6,13 +6,14 @@ import { runInNewContext } from "node:vm";
 import * as d3 from "d3";
 import { charts, markLabels } from "./page/model/charts.js";
 import { backup, listRollbacks, mendLink } from "./page/model/commands.js";
-import { bytes, duration, literal } from "./page/model/format.js";
+import { bytes, dateTime, duration, literal } from "./page/model/format.js";
 import { connected, fold, wrap } from "./page/model/graph.js";
 import { mergeEvents, mergeSamples } from "./page/model/history.js";
 import { layOut } from "./page/model/layout.js";
 import { members, syncTree } from "./page/model/members.js";
 import { commandName, planOf } from "./page/model/operations.js";
 import { processOf } from "./page/model/processes.js";
+import { answers, coverage } from "./page/model/queries.js";
 import { lagOf, recallOf, stateOf } from "./page/model/search.js";
 import { verdict } from "./page/model/verdict.js";
 
@@ -235,4 +236,18 @@ test("a search index shows no figure that it does not have", () => {
   assert.equal(recallOf({ type: "search" }), null);
   assert.deepEqual(recallOf({ type: "search", recall: 0, recallIsLow: true }), { text: "0.000", warns: true });
   assert.deepEqual(lagOf({ state: "READY", lagSeconds: 180 }), { text: "3 min", warns: true });
+});
+
+test("the shapes of an earlier choice are not shown as those of the present one", () => {
+  assert.ok(answers({}, { window: "all", sort: "work" }));
+  assert.ok(!answers({}, { window: "5m", sort: "work" }));
+  assert.ok(!answers({ asked: { window: "5m", sort: "calls" } }, { window: "5m", sort: "work" }));
+});
+
+test("the list of shapes says since when it counts, and names a member that knows less", () => {
+  const members = [1, 6, 40].map((minute) => ({ host: `m${minute}`, shapesSince: minute * 60_000 }));
+  assert.equal(
+    coverage({ members: [...members, { host: "silent" }], asked: { window: "1h" } }),
+    `Counted since ${dateTime(60_000)}. m40 has counted only since ${dateTime(2_400_000)}.`,
+  );
 });

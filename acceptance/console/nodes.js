@@ -15,11 +15,11 @@ export const directory = mkdtempSync(join(tmpdir(), "tapdb-console-"));
 const launcher = process.env.TAPDB_LAUNCHER;
 // these processes end before the optimising compiler pays off
 const env = { ...process.env, TAPDB_JAVA_OPTS: "-XX:TieredStopAtLevel=1" };
-const nodes = [];
+const processes = [];
 // below the ephemeral range, and above the ports of the Java tests, which may run at the same time
 let nextPort = Number(process.env.TAPDB_TEST_PORT ?? randomInt(30100, 32600));
 
-export const killAll = () => nodes.forEach((node) => node.kill());
+export const killAll = () => processes.forEach((each) => each.kill("SIGKILL"));
 
 process.on("exit", () => {
   killAll();
@@ -27,6 +27,10 @@ process.on("exit", () => {
 });
 
 export const tool = (...words) => promisify(execFile)(launcher, words, { env });
+
+/** Starts a tool that runs until it is killed. */
+export const startTool = (...words) =>
+  processes.push(spawn(launcher, words, { env, stdio: ["ignore", "ignore", "inherit"] }));
 
 /** The first result of the probe that is neither false nor an error. */
 export async function eventually(probe) {
@@ -53,11 +57,11 @@ export class TestNode {
     this.host = `127.0.0.1:${port}`;
     this.url = `http://127.0.0.1:${httpPort}/`;
     this.#options = ["--port", port, "--httpPort", httpPort, "--dbpath", join(directory, port), ...options];
-    nodes.push(this);
   }
 
   start() {
     this.#process = spawn(launcher, ["start", ...this.#options], { env, stdio: ["ignore", "pipe", "inherit"] });
+    processes.push(this.#process);
     return new Promise((resolve, reject) => {
       let last;
       createInterface(this.#process.stdout).on("line", (line) => {

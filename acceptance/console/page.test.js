@@ -163,7 +163,7 @@ test("a standalone replica without access control", async () => {
 
 test("backups and jobs", async () => {
   await visit(page, "Backups & jobs");
-  await shows(region(page, "Backups"), /The newest backup is .* old/, "Served by");
+  await shows(page, /The newest backup is .* old/, "No oplog archiver has reported", /:\d\d only$/, "Served by");
   await shows(region(page, "Jobs"), "nightly", MARKUP, `runJob: ${JSON.stringify(MARKUP)}`);
   await shows(region(page, "Last runs"), "succeeded", "failed");
 });

@@ -116,6 +116,7 @@ final class NodeSitesTest {
             "node",
             "processes",
             "queries",
+            "queries?window=5m&sort=calls",
             "sizes?contains=%00%22%C3",
             "links",
             "backups",
@@ -124,6 +125,7 @@ final class NodeSitesTest {
       assertThat(get("/api/" + name).code()).as(name).isZero();
     }
     assertThat(get("/api/cluster").code()).isEqualTo(76);
+    assertThat(get("/api/queries?window=%22x").code()).isEqualTo(2);
     assertThat(get("/api/events?after=x").status()).isEqualTo(400);
     for (String absent :
         List.of("/api/shutdown", "/ConsoleApi.class", "/../a.js", "/a.js", "/lib/a.js")) {

@@ -12,6 +12,7 @@ import io.tapdb.server.http.HttpLogins;
 import io.tapdb.server.http.LocalCommands;
 import io.tapdb.server.http.Request;
 import io.tapdb.server.http.Response;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -28,8 +29,8 @@ public final class ConsoleApi {
   /** A number that a request can set in a command which has that field. */
   private static final String AFTER = "after";
 
-  /** A text that it can set likewise. It can set nothing else. */
-  private static final String CONTAINS = "contains";
+  /** The texts that it can set likewise. It can set nothing else. */
+  private static final List<String> TEXTS = List.of("contains", "window", "sort");
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final String WHOLE =
@@ -50,7 +51,10 @@ public final class ConsoleApi {
               "search",
               "{serverStatus: 1, none: true, search: 1, searchIndexes: 1}",
               Excerpts::bounded),
-          admin("queries", "{indexAdvice: 1, limit: 50}", Excerpts::bounded),
+          admin(
+              "queries",
+              "{indexAdvice: 1, limit: 50, window: 'all', sort: 'work'}",
+              Excerpts::bounded),
           admin("events", "{getHistory: 'events', after: 0}", Excerpts::bounded),
           admin("links", "{replicationReport: 1}", Excerpts::linked),
           admin("cluster", "{clusterReplicationStatus: 1, tasks: 5}", Excerpts::bounded),
@@ -93,9 +97,11 @@ public final class ConsoleApi {
       command =
           new DocWriter().copyAllBut(command, AFTER).put(AFTER, Long.parseLong(after)).build();
     }
-    if (command.has(CONTAINS) && request.parameters().containsKey(CONTAINS)) {
-      String text = request.parameters().get(CONTAINS).getFirst();
-      command = new DocWriter().copyAllBut(command, CONTAINS).put(CONTAINS, text).build();
+    for (String field : TEXTS) {
+      if (command.has(field) && request.parameters().containsKey(field)) {
+        String text = request.parameters().get(field).getFirst();
+        command = new DocWriter().copyAllBut(command, field).put(field, text).build();
+      }
     }
     Doc reply = logins.runAsSender(request, source.database(), command);
     Doc shown = LocalCommands.isOk(reply) ? source.excerpt().apply(reply) : reply;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Connects the parts: the poller hears the node, model/ decides what that means, and view/ draws it.
 import { charts, step } from "./model/charts.js";
+import { USUAL_LISTING } from "./model/queries.js";
 import { Poller } from "./poller.js";
 import { backupsView } from "./view/backups.js";
 import { dataView } from "./view/data.js";
@@ -17,7 +18,7 @@ import { setView } from "./view/set.js";
 const VIEWS = [setView, hourView, queriesView, dataView, searchView, linksView, backupsView, nowView];
 
 /** @type {Choices} */
-const choices = { minutes: 60, moment: null, search: "", contains: "", unfolded: new Set() };
+const choices = { minutes: 60, moment: null, search: "", contains: "", listing: USUAL_LISTING, unfolded: new Set() };
 const poller = new Poller(render);
 let view = setView;
 
@@ -43,6 +44,13 @@ function choose(changes) {
   render();
 }
 
+/** @param {HTMLButtonElement} button */
+function relist({ name, value }) {
+  choose({ listing: { ...choices.listing, [name]: value } });
+  poller.narrow("queries", choices.listing);
+  watch();
+}
+
 /** @type {Record<string, (button: HTMLButtonElement) => void>} */
 const BUTTONS = {
   minutes({ value }) {
@@ -50,6 +58,8 @@ const BUTTONS = {
     watch();
   },
   refresh: watch,
+  window: relist,
+  sort: relist,
   logout: () => poller.logOut(),
   unfold({ value }) {
     if (!choices.unfolded.delete(value)) {
@@ -71,7 +81,7 @@ addEventListener("click", ({ target }) => {
 });
 addEventListener("input", ({ target }) => {
   if (target instanceof HTMLInputElement && target.name === "contains") {
-    poller.narrow(target.value);
+    poller.narrow("sizes", { contains: target.value });
     choose({ contains: target.value });
   } else if (target instanceof HTMLInputElement && target.type === "search") {
     choose({ search: target.value });

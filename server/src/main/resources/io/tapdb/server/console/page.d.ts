@@ -21,9 +21,13 @@ interface Choices {
   search: string;
   /** What the names of the listed collections contain. */
   contains: string;
+  listing: Listing;
   /** The lists that are shown in full. */
   unfolded: Set<string>;
 }
+
+/** The time that the list of query shapes covers, and its order, as indexAdvice names them. */
+type Listing = { window: string; sort: string };
 
 /** The seconds between two requests to each endpoint. */
 type Polls = Partial<Record<Endpoint, number>>;

@@ -33,7 +33,8 @@ export class Poller {
   #clockOffset = 0;
   #authorization = "";
   #ticket = storage()?.getItem("ticket") ?? "";
-  #contains = "";
+  /** @type {Map<Endpoint, Record<string, string>>} */
+  #parameters = new Map();
   #changed;
 
   /** @param {() => void} changed */
@@ -80,12 +81,12 @@ export class Poller {
   }
 
   /**
-   * Has the sizes asked for again, of the collections whose names contain a text.
-   * @param {string} text
+   * Has an endpoint asked again with the next tick, and from now on with these parameters.
+   * @type {(name: Endpoint, parameters: Record<string, string>) => void}
    */
-  narrow(text) {
-    this.#contains = text;
-    this.#due.delete("sizes");
+  narrow(name, parameters) {
+    this.#parameters.set(name, parameters);
+    this.#due.delete(name);
   }
 
   /** To be called once a second. */
@@ -127,6 +128,7 @@ export class Poller {
     // checking a password takes the node longer than answering
     const timeoutMillis = isPulse && this.heard.data.login ? PULSE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     const sent = this.#authorization;
+    const asked = this.#parameters.get(name);
     const reply = await this.#fetch(`api/${name}${this.#query(name)}`, timeoutMillis);
     this.#inFlight.delete(name);
     if (isPulse && this.heard.gone !== !reply) {
@@ -134,7 +136,7 @@ export class Poller {
       this.#due.clear();
     }
     if (reply?.ok) {
-      this.#accept(name, reply);
+      this.#accept(name, asked ? { ...reply, asked } : reply);
     } else if (reply && sent === this.#authorization) {
       this.#refuse(name, reply);
     }
@@ -147,7 +149,7 @@ export class Poller {
     if (name === "samples" || name === "day" || name === "events") {
       return `?after=${this.heard.data[name]?.last ?? 0}`;
     }
-    return name === "sizes" ? `?${new URLSearchParams({ contains: this.#contains })}` : "";
+    return this.#parameters.has(name) ? `?${new URLSearchParams(this.#parameters.get(name))}` : "";
   }
 
   /**

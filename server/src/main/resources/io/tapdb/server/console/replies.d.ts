@@ -23,9 +23,12 @@ interface Replies {
   };
   queries: {
     shapes: Shape[];
-    create: { ns: string; command: string; workSaved: number; shapes: string[] }[];
+    create: { ns: string; command: string; workSaved: number; work: number; shapes: string[] }[];
     drop: { ns: string; name: string; reason: string; since?: number; coveredBy?: string; command: string }[];
+    members: { host: string; shapesSince?: number }[];
     warnings: string[];
+    /** Not from the node: what the page has asked for, unless that is the usual. */
+    asked?: Listing;
   };
   events: Increment & { events: SetEvent[] };
   links: {
@@ -38,6 +41,7 @@ interface Replies {
   backups: {
     backups: {
       newestAgeSeconds?: number;
+      oplogAgeSeconds?: number;
       lossAgeSeconds?: number;
       inProgress: number;
       places?: BackupPlace[];
@@ -68,6 +72,7 @@ type BackupPlace = {
   place: string;
   spans: { from: number; to: number }[];
   problems: number;
+  lost: string[];
   held: boolean;
   checked: number;
 };
@@ -96,6 +101,8 @@ interface Shape {
   docsReturned: number;
   work: number;
   workSaved: number;
+  planSummary?: string;
+  appNames: string[];
   reason?: string;
   explanation?: string;
 }
@@ -150,6 +157,7 @@ interface LinkReport {
   follows?: string | null;
   filter?: object;
   state: string;
+  obsolete?: boolean;
   phase?: string;
   copied?: number;
   lag?: number | null;
@@ -165,6 +173,7 @@ interface LinkReport {
 interface ReplicaReport {
   label: string;
   state: string;
+  obsolete?: boolean;
   lastFinishedTaskId: number;
   lastPullTime: number;
   tasks: { taskId: number | null; state: string; operations: number; details?: string }[];

@@ -35,6 +35,15 @@ export function backup(data) {
   return `${tool} backup '${uri.replaceAll("'", "'\\''")}' --dir DIR`;
 }
 
+/**
+ * Starts the oplog archiver.
+ * @param {Data} data
+ */
+export const archive = (data) =>
+  runBy(data) === "kubernetes"
+    ? "helm upgrade RELEASE CHART --reuse-values --set backup.follow.enabled=true"
+    : `${backup(data)} --follow`;
+
 /** @type {(data: Data, host: string) => Advice} */
 export function listRollbacks(data, host) {
   const { pod, where } = podOf(host);
@@ -72,8 +81,8 @@ export function killSession({ id, uid }) {
 const REPLACED_ORIGIN = 361;
 
 /** @type {(link: LinkReport) => Advice[]} */
-export function mendLink({ kind, state, origin, target, member, failedTask, error }) {
-  if (state !== "STOPPED" && state !== "DISABLED") {
+export function mendLink({ kind, state, origin, target, member, failedTask, error, obsolete }) {
+  if (obsolete || (state !== "STOPPED" && state !== "DISABLED")) {
     return [];
   }
   const subject = kind === "Cluster" ? 1 : target;

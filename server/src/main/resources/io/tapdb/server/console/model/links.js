@@ -46,6 +46,22 @@ function stateOf(state, error, activity = "runs") {
   return { condition: state === "STOPPED" ? "stopped" : "disabled", state: String(state), error };
 }
 
+/**
+ * The direction of cluster replication that a takeover has ended, whatever state it is left in.
+ * @type {(why: string) => Pick<Link, "condition" | "state" | "error" | "lag" | "lagText" | "advice">}
+ */
+const ended = (why) => ({
+  condition: "disabled",
+  state: "taken over",
+  error: why,
+  lag: null,
+  lagText: undefined,
+  advice: [],
+});
+
+const TAKEN_HERE = "This set has taken over the databases. It needs this link again only to switch back.";
+const TAKEN_THERE = "Another set has taken over the databases. This direction is needed again only to switch back.";
+
 /** @type {(data: Data, role: string) => Place} */
 function thisSet({ cluster, status }, role) {
   const names = cluster?.databases.filter((each) => each.role === role).map((each) => each.dbName) ?? [];
@@ -84,6 +100,7 @@ function ownLink(link, place, { data, now }) {
         `error ${failed.code}`,
       ),
     advice: mendLink(link),
+    ...(link.obsolete && ended(TAKEN_HERE)),
   };
 }
 
@@ -107,6 +124,7 @@ function replicaLink(replica, { data, now }) {
     advice: isPaused
       ? [{ purpose: "To go on, run on the primary", command: admin({ startReplication: 1, role: "origin" }) }]
       : mendReplica(replica.state, failed?.taskId),
+    ...(replica.obsolete && ended(TAKEN_THERE)),
   };
 }
 

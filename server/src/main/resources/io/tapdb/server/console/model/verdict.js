@@ -1,13 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the set is, in the words at the top of the page.
-import { LIST_SPANS, newestBackup, recentLoss } from "./backups.js";
+import { archiverGap, LIST_SPANS, newestBackup, recentLoss } from "./backups.js";
 import { NO_RIGHT, NOT_ENABLED } from "./codes.js";
-import { admin, backup } from "./commands.js";
+import { admin, archive, backup } from "./commands.js";
 import { clock, joined, plural } from "./format.js";
 import { outcome } from "./jobs.js";
 import { members, primaryOf } from "./members.js";
 
 /** @typedef {{ tone: Tone, headline: string, detail: string, findings: Finding[] }} Verdict */
+
+/** The findings that are no problem for replSetHealth, but with which no set is simply healthy; the gravest first. */
+const CAVEATS = {
+  originSuperseded: "Another set has taken over from this one",
+  writesLost: "The set runs, but has lost writes",
+  replicaWritesLost: "The set runs, but lacks writes that a replica has saved",
+  takeoverUnfinished: "The set runs, but its takeover is not finished",
+  backupMissing: "The set is healthy, but has no recent backup",
+  backupLost: "The set is healthy, but a part of its backups is lost",
+  archiverBehind: "The set is healthy, but its oplog archiver is behind",
+};
 
 /** @type {(heard: Heard) => Verdict | null} */
 export function verdict({ data, refusals, now, gone }) {
@@ -35,8 +46,13 @@ export function verdict({ data, refusals, now, gone }) {
   }
   const unknown = health.problems.some((each) => each.problem === "primarySilent");
   const problems = [...health.problems, ...(primary && !unknown ? [] : lagging(data)), ...failedJobs(data)];
-  const unsaved = missingBackup(data);
-  const findings = withoutRepeatedCommands([...problems, ...health.warnings, ...unsaved]);
+  const warnings = [...health.warnings, ...missingBackup(data)];
+  const caveats = Object.entries(CAVEATS).flatMap(([problem, headline]) =>
+    warnings.filter((each) => each.problem === problem).map((finding) => ({ finding, headline })),
+  );
+  const findings = withoutRepeatedCommands([
+    ...new Set([...problems, ...caveats.map((each) => each.finding), ...warnings]),
+  ]);
   if (status && !primary) {
     return { tone: "bad", headline: "The set has no primary", detail, findings };
   }
@@ -46,8 +62,8 @@ export function verdict({ data, refusals, now, gone }) {
   if (problems.length) {
     return { tone: "warn", headline: `The set has ${plural(problems.length, "problem")}`, detail, findings };
   }
-  return unsaved.length
-    ? { tone: "warn", headline: "The set is healthy, but has no recent backup", detail, findings }
+  return caveats.length
+    ? { tone: "warn", headline: caveats[0].headline, detail, findings }
     : { tone: "good", headline: "The set is healthy", detail, findings };
 }
 
@@ -65,9 +81,11 @@ const failedJobs = ({ jobs }) =>
 function missingBackup(data) {
   const newest = data.backups && newestBackup(data.backups);
   const loss = data.backups && recentLoss(data.backups);
+  const gap = data.backups && archiverGap(data.backups);
   return [
     ...(newest?.isDue ? [{ problem: "backupMissing", text: newest.text, command: backup(data) }] : []),
     ...(loss ? [{ problem: "backupLost", text: loss, command: LIST_SPANS }] : []),
+    ...(gap ? [{ problem: "archiverBehind", text: gap, command: archive(data) }] : []),
   ];
 }
 

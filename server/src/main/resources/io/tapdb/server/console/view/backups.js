@@ -1,62 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
 // Backups and jobs.
-import { LIST_SPANS, newestBackup, recentLoss } from "../model/backups.js";
-import { backup } from "../model/commands.js";
-import { bytes, dateTime, duration, joined, plural } from "../model/format.js";
+import { archiver, LIST_SPANS, moments, newestBackup, recentLoss } from "../model/backups.js";
+import { archive, backup } from "../model/commands.js";
+import { ago, bytes, dateTime, duration, joined, plural } from "../model/format.js";
 import { lastRuns, mendJob, outcome } from "../model/jobs.js";
 import { h } from "./dom.js";
 import { advise, badge, empty, firstOf, given, note, omitted, section, table } from "./parts.js";
 
-/** @param {BackupPlace} place */
-function moments({ spans }) {
-  if (spans.length === 0) {
-    return badge("bad", "nothing");
-  }
-  const { from, to } = spans[spans.length - 1];
-  const earlier = `and ${plural(spans.length - 1, "earlier span")} since ${dateTime(spans[0].from)}`;
-  return [`${dateTime(from)} to ${dateTime(to)}`, spans.length > 1 && note(earlier)];
+/** @type {(place: BackupPlace, choices: Choices) => Child} */
+function spans(place, choices) {
+  /** @param {string[]} shown */
+  const lines = (shown) => shown.map((text) => h("p", {}, text));
+  return place.spans.length ? firstOf(choices, "spans", moments(place), 3, lines) : badge("bad", "nothing");
 }
 
-/** @param {BackupPlace[]} rows */
-const restorable = (rows) =>
-  table(rows, (row) => row.place, {
-    Place: (row) => [row.place, row.held && note("on hold: nothing is removed")],
-    "Can restore": moments,
-    State: (row) => (row.problems > 0 ? badge("warn", plural(row.problems, "problem")) : badge("good", "whole")),
-    Checked: (row) => dateTime(row.checked),
-  });
+/** @type {(place: BackupPlace) => Child} */
+const state = ({ problems, lost, held }) => [
+  problems > 0 ? badge("warn", plural(problems, "problem")) : badge("good", "intact"),
+  note(lost.length > 0 && `lost: ${lost.slice(-3).join(", ")}${lost.length > 3 ? ", …" : ""}`),
+  note(held && "on hold: nothing is removed"),
+];
+
+/** @type {(rows: BackupPlace[], now: number, choices: Choices) => Child} */
+const restorable = (rows, now, choices) =>
+  section(
+    "Moments that can be restored",
+    note("As a backup tool last found them; the set never reads its backups"),
+    table(rows, (row) => row.place, {
+      Moments: (row) => spans(row, choices),
+      Place: (row) => row.place,
+      State: state,
+      Checked: (row) => [ago(now - row.checked), note(dateTime(row.checked))],
+    }),
+    advise({ purpose: "To check them now, run in a terminal", command: LIST_SPANS }),
+  );
 
 /** @type {(reply: Replies["backups"], data: Data) => Child} */
-function backups(reply, data) {
-  const { inProgress, runs, places = [] } = reply.backups;
+function newest(reply, data) {
+  const { inProgress, places = [] } = reply.backups;
   const loss = recentLoss(reply);
-  const { isDue, text: headline } = newestBackup(reply);
-  return [
-    h(
-      "div.card.stack",
-      {},
-      h("h3.large", {}, badge(isDue ? "warn" : "good", headline)),
-      loss && h("p", {}, badge("warn", loss)),
-      inProgress > 0 && h("p", {}, `This node is serving ${plural(inProgress, "backup")} now.`),
-      advise(
-        isDue
-          ? { purpose: "To take one, run in a terminal", command: backup(data) }
-          : {
-              purpose: "To see which moments can be restored, run in a terminal",
-              command: LIST_SPANS,
-            },
-      ),
-    ),
-    places.length > 0 && restorable(places),
-    runs.length > 0 &&
-      table(runs, (run) => run.begun, {
-        "Data as of": (run) => dateTime(run.asOf),
-        "Served by": (run) => run.member,
-        Took: (run) => duration(run.ended - run.begun),
-        Sent: (run) => bytes(run.bytes),
-      }),
-  ];
+  const { isDue, text } = newestBackup(reply);
+  return h(
+    "div.card.stack",
+    {},
+    h("h3.large", {}, badge(isDue ? "warn" : "good", text)),
+    loss && h("p", {}, badge("warn", loss)),
+    inProgress > 0 && h("p", {}, `This node is serving ${plural(inProgress, "backup")} now.`),
+    isDue
+      ? advise({ purpose: "To take one, run in a terminal", command: backup(data) })
+      : places.length === 0 &&
+          advise({ purpose: "To see which moments can be restored, run in a terminal", command: LIST_SPANS }),
+  );
 }
+
+/** @type {(reply: Replies["backups"], data: Data) => Child} */
+function archived(reply, data) {
+  const { tone, text, detail } = archiver(reply);
+  return h(
+    "div.card.stack",
+    {},
+    h("h3.large", {}, badge(tone, text)),
+    note(detail),
+    tone !== "good" && advise({ purpose: "To start an archiver, run in a terminal", command: archive(data) }),
+  );
+}
+
+/** @param {BackupRun[]} rows */
+const served = (rows) =>
+  table(rows, (run) => run.begun, {
+    "Data as of": (run) => dateTime(run.asOf),
+    "Served by": (run) => run.member,
+    Took: (run) => duration(run.ended - run.begun),
+    Sent: (run) => bytes(run.bytes),
+  });
 
 /** @param {Job[]} rows */
 const jobs = (rows) =>
@@ -83,12 +99,15 @@ export const backupsView = {
   polls: () => ({ backups: 15, jobs: 15, jobRuns: 15 }),
   render(heard, choices) {
     const ran = heard.data.jobRuns ? lastRuns(heard.data.jobRuns) : [];
+    const { places = [], runs: taken = [] } = heard.data.backups?.backups ?? {};
     return [
       section(
         "Backups",
         null,
-        given(heard, "backups", (reply) => backups(reply, heard.data)),
+        given(heard, "backups", (reply) => [newest(reply, heard.data), archived(reply, heard.data)]),
       ),
+      places.length > 0 && restorable(places, heard.now, choices),
+      taken.length > 0 && section("Last backups", null, firstOf(choices, "backups", taken, 5, served)),
       section(
         "Jobs",
         null,

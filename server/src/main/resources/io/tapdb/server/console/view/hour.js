@@ -4,7 +4,7 @@ import { charts, sourceOf } from "../model/charts.js";
 import { clock, count } from "../model/format.js";
 import { h, svg } from "./dom.js";
 import { eventList } from "./events.js";
-import { empty, firstOf, given, note, section, table } from "./parts.js";
+import { choice, empty, firstOf, given, note, section, table } from "./parts.js";
 
 /** @import { Chart, Charts } from "../model/charts.js" */
 
@@ -74,9 +74,7 @@ export const hourView = {
   polls: ({ minutes }) => ({ errors: 15, ...(sourceOf(minutes) === "day" ? { day: 60 } : { samples: 5 }) }),
   render(heard, choices) {
     const shown = charts(heard, choices);
-    const ranges = Object.entries(RANGES).map(([value, label]) =>
-      h("button", { name: "minutes", value, "aria-pressed": String(Number(value) === choices.minutes) }, label),
-    );
+    const ranges = choice("minutes", "Time window", RANGES, String(choices.minutes));
     const source = sourceOf(choices.minutes);
     const figures = given(heard, source, () =>
       shown?.time.length
@@ -98,7 +96,7 @@ export const hourView = {
     return h(
       "div.columns",
       {},
-      h("div.view", {}, section("This node", h("div.choice", {}, ranges), figures), errors(heard, choices)),
+      h("div.view", {}, section("This node", ranges, figures), errors(heard, choices)),
       eventList(heard, choices, shown?.marks ?? heard.data.events?.events ?? []),
     );
   },

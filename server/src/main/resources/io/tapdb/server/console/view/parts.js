@@ -36,6 +36,19 @@ export const command = (text) => h("div.command", {}, h("code", {}, text), h("bu
 /** @param {import("../model/commands.js").Advice} advice */
 export const advise = (advice) => h("div.advice", {}, note(`${advice.purpose}:`), command(advice.command));
 
+/**
+ * Buttons of which one is pressed.
+ * @type {(name: string, label: string, options: Record<string, string>, chosen: string) => Element}
+ */
+export const choice = (name, label, options, chosen) =>
+  h(
+    "div.choice",
+    { role: "group", "aria-label": label },
+    Object.entries(options).map(([value, text]) =>
+      h("button", { name, value, "aria-pressed": String(value === chosen) }, text),
+    ),
+  );
+
 /** @param {number} [rows] */
 export const omitted = (rows) => (rows ? note(`The node left out ${count(rows)} more; the shell shows all.`) : null);
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The shapes of requests by their cost, and the indexes to create or to drop.
 import { ago, compact, count, dateTime, duration, joined, literal, percent, plural } from "../model/format.js";
+import { answers, coverage, SORTS, WINDOWS } from "../model/queries.js";
 import { h } from "./dom.js";
-import { badge, command, empty, firstOf, given, note, section, table } from "./parts.js";
+import { badge, choice, command, empty, firstOf, given, note, section, table } from "./parts.js";
 
 const MAX_SHAPE_CHARS = 300;
 /** They return nothing, however many documents they match. */
@@ -25,30 +26,39 @@ function request({ queryShape }) {
 const why = ({ reason, explanation }) =>
   explanation && reason !== "lacksIndex" && reason !== "frequent" ? note(explanation) : null;
 
+/** @param {Shape} shape */
+const origin = ({ planSummary, appNames }) => [
+  note(planSummary && `Plan: ${planSummary}`),
+  appNames.length > 0 && note(`Sent by: ${appNames.join(", ")}`),
+];
+
 /** @param {Shape[]} rows */
 const shapes = (rows) =>
   table(rows, (row) => row.queryShapeHash, {
-    Shape: (row) => [h("strong", {}, row.command), " ", row.ns, request(row), why(row)],
-    Examined: (row) => [compact(row.work), row.workSaved > 0 && h("p", {}, badge("warn", "lacks an index"))],
-    Calls: (row) => count(row.execCount),
-    "Per call": (row) => [
-      `${compact(row.work / row.execCount)} examined`,
-      !WRITES.includes(row.command) && note(`${compact(row.docsReturned / row.execCount)} returned`),
+    Shape: (row) => [h("strong", {}, row.command), " ", row.ns, request(row), origin(row), why(row)],
+    Examined: (row) => [
+      compact(row.work),
+      note(`${compact(row.work / row.execCount)} per call`),
+      row.workSaved > 0 && h("p", {}, badge("warn", "lacks an index")),
     ],
-    Time: (row) => [
-      `${duration(row.totalExecMicros / row.execCount / 1000)} a call`,
+    Calls: (row) => [
+      count(row.execCount),
+      !WRITES.includes(row.command) && note(`${compact(row.docsReturned / row.execCount)} returned each`),
+    ],
+    "Total time": (row) => duration(row.totalExecMicros / 1000),
+    "Time per call": (row) => [
+      duration(row.totalExecMicros / row.execCount / 1000),
       note(`${duration(row.maxExecMicros / 1000)} at most`),
     ],
   });
 
-/** @type {(advice: Replies["queries"]["create"][0], all: Shape[]) => Element} */
-function toCreate(advice, all) {
-  const served = all.filter((shape) => advice.shapes.includes(shape.queryShapeHash));
-  const work = served.reduce((sum, shape) => sum + shape.work, 0);
+/** @param {Replies["queries"]["create"][0]} advice */
+function toCreate(advice) {
+  const { work } = advice;
   const saving = joined(
     `would have saved examining ${compact(advice.workSaved)} keys and documents`,
     work > 0 &&
-      `${percent(Math.floor(Math.min(100, (100 * advice.workSaved) / work)))} of the work of ${plural(served.length, "shape")}`,
+      `${percent(Math.floor(Math.min(100, (100 * advice.workSaved) / work)))} of the work of ${plural(advice.shapes.length, "shape")}`,
   );
   return h(
     "li.card.stack",
@@ -72,18 +82,32 @@ const toDrop = ({ ns, name, since, coveredBy, command: text }) =>
     command(text),
   );
 
-/** @type {(reply: NonNullable<Data["queries"]>, choices: Choices) => Child} */
-function lists({ shapes: all, drop, warnings }, choices) {
+/** @type {(reply: Replies["queries"], choices: Choices) => Child} */
+function listed(reply, choices) {
   // the page reads these collections itself
-  const rows = all.filter((shape) => !/^config\.job(s|Runs)$/.test(shape.ns));
+  const rows = reply.shapes.filter((shape) => !/^config\.job(s|Runs)$/.test(shape.ns));
+  if (!answers(reply, choices.listing)) {
+    return empty("Loading…");
+  }
   return [
-    section(
-      "Shapes by cost",
-      note("Keys and documents examined, on all members"),
-      rows.length
-        ? firstOf(choices, "shapes", rows, 10, shapes)
-        : empty("No requests yet", "Requests that differ only in their values have one shape."),
-    ),
+    note([coverage(reply), " The figures are sums over the members. Examined counts keys and documents."]),
+    rows.length
+      ? firstOf(choices, "shapes", rows, 10, shapes)
+      : empty("No requests in this time", "Requests that differ only in their values have one shape."),
+  ];
+}
+
+/** @type {(reply: Replies["queries"], choices: Choices) => Child} */
+function lists(reply, choices) {
+  const { drop, warnings } = reply;
+  const controls = h(
+    "div.who",
+    {},
+    choice("window", "Time window", WINDOWS, choices.listing.window),
+    h("div.who", {}, note("Sort by"), choice("sort", "Sort by", SORTS, choices.listing.sort)),
+  );
+  return [
+    section("Shapes by cost", controls, listed(reply, choices)),
     warnings.length > 0 &&
       section(
         "What the advice cannot know",
@@ -116,15 +140,9 @@ export const queriesView = {
       section(
         "Indexes to create",
         h("div.who", {}, age || null, h("button", { name: "refresh" }, "Refresh")),
-        given(heard, "queries", ({ create, shapes: all }) =>
+        given(heard, "queries", ({ create }) =>
           create.length
-            ? firstOf(choices, "indexes to create", create, 5, (shown) =>
-                h(
-                  "ul.stack",
-                  {},
-                  shown.map((each) => toCreate(each, all)),
-                ),
-              )
+            ? firstOf(choices, "indexes to create", create, 5, (shown) => h("ul.stack", {}, shown.map(toCreate)))
             : empty("No index is missing", "None would save much of the work of the costliest shapes."),
         ),
       ),
