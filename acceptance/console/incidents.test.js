@@ -62,6 +62,32 @@ test("the shapes have plans and applications, a time window and an order", async
   await shows(shapes, "Counted since");
 });
 
+test("slow requests are named with where their time goes, above the charts of the machine", async () => {
+  const block = (mode) =>
+    a.run({
+      configureFailPoint: "failCommand",
+      mode,
+      data: { failCommands: ["distinct"], blockConnection: true, blockTimeMS: 300 },
+    });
+  await block("alwaysOn");
+  let isLoaded = true;
+  const load = [1, 2, 3].map(async (_id) => {
+    while (isLoaded) {
+      await Promise.all([a.orders.distinct("_id", { _id }), a.orders.updateOne({ _id }, { $inc: { sold: 1 } })]);
+    }
+  });
+  try {
+    await open(a, "History");
+    // on a busy machine the cause may be the CPU
+    await shows(region(page, "Health"), "Requests are slow", "took longer than", "Their time:", /^queue\d+ %$/);
+    await shows(page, "Sync latency");
+  } finally {
+    isLoaded = false;
+    await Promise.all(load);
+    await block("off");
+  }
+});
+
 test("the oplog archiver, and the moments that can be restored", async () => {
   startTool("backup", `tapdb://${a.node.host}`, "--follow", "--dir", join(directory, "archive"));
   await eventually(async () => (await a.run({ serverStatus: 1 })).backups.oplogAgeSeconds !== undefined);

@@ -114,6 +114,7 @@ final class NodeSitesTest {
             "events?after=1",
             "errors",
             "node",
+            "bottleneck",
             "processes",
             "queries",
             "queries?window=5m&sort=calls",

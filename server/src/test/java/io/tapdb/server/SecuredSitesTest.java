@@ -241,6 +241,7 @@ final class SecuredSitesTest {
             "day",
             "errors",
             "node",
+            "bottleneck",
             "processes",
             "search",
             "sizes")) {

@@ -108,7 +108,13 @@ export class Poller {
     if (this.heard.gone || !this.heard.data.login) {
       return { login: 2 };
     }
-    return { ...ALWAYS, ...this.#polls, ...(this.#isFutile("status") && { login: 2 }) };
+    return {
+      ...ALWAYS,
+      ...this.#polls,
+      ...(this.#isFutile("status") && { login: 2 }),
+      // a standalone node has no health report that would name it
+      ...(this.heard.refusals.health?.code === NOT_ENABLED && { bottleneck: ALWAYS.health }),
+    };
   }
 
   #askDue() {

@@ -7,6 +7,7 @@ interface Replies {
   config: { config: { members: MemberConfig[] } };
   health: { writesStopped?: boolean; problems: Finding[]; warnings: Finding[] };
   node: Process;
+  bottleneck: { slowRequests?: { findings: Finding[] } };
   processes: { members: (Process & { host: string })[] };
   samples: Increment & { intervalMillis: number; time: number[]; series: Record<string, Record<string, Column>> };
   day: Replies["samples"];
@@ -66,7 +67,9 @@ type Data = { [Name in Endpoint]?: Replies[Name] & { heardAt?: number; omitted?:
 
 type Increment = { run: number; last: number };
 type Column = (number | null)[];
-type Finding = { problem: string; text: string; command?: string };
+type Finding = { problem: string; text: string; command?: string; bottleneck?: string } & {
+  [share: `${string}Percent`]: number | undefined;
+};
 type SetEvent = { id: number; time: number; kind: string; member: string; term?: number; text: string; reason: string };
 type BackupPlace = {
   place: string;

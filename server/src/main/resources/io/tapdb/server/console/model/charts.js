@@ -6,7 +6,10 @@ import { bytes, compact, duration, percent, UNKNOWN } from "./format.js";
 /** @typedef {ReturnType<typeof chart>} Chart */
 /**
  * @typedef {object} Kind
- * @property {string} id its group in the samples
+ * @property {string} id its group in the samples, unless it names another
+ * @property {string} [group]
+ * @property {Record<string, string>} [measured] its series with their labels, if a machine may lack some. Those
+ *   without a value are left out, and so is a chart that has none.
  * @property {string} title
  * @property {string} unit
  * @property {(value: number) => string} format
@@ -44,6 +47,42 @@ const KINDS = [
   { id: "readLatency", title: "Read latency", ...PERCENTILES },
   { id: "writeLatency", title: "Write latency", ...PERCENTILES },
   { id: "cpu", title: "CPU", unit: "share of its CPUs; time in GC pauses", format: percent },
+  {
+    id: "contention",
+    group: "machine",
+    title: "Competition for CPUs",
+    unit: "on its machine",
+    format: percent,
+    measured: {
+      cpuWaiting: "node waits for a CPU",
+      cpuThrottled: "container throttled",
+      cpuBusy: "machine busy",
+      cpuStolen: "stolen by hypervisor",
+    },
+  },
+  {
+    id: "syncLatency",
+    title: "Sync latency",
+    ...PERCENTILES,
+    unit: "of the oplog, logarithmic",
+    measured: { mean: "mean", max: "max" },
+  },
+  {
+    id: "ioWaiting",
+    group: "machine",
+    title: "Waiting for disks",
+    unit: "share of the time",
+    format: percent,
+    measured: { ioWaiting: "some task waits" },
+  },
+  {
+    id: "swapping",
+    group: "machine",
+    title: "Swapping",
+    unit: "on its machine, per second",
+    format: compact,
+    measured: { swapIns: "pages read back" },
+  },
   { id: "connections", title: "Connections", unit: "open, and new per second", format: compact },
   { id: "resident", title: "Memory of the process", unit: "against its limit", ...BYTES },
   { id: "heap", title: "Heap", unit: "with garbage, against its limit", ...BYTES },
@@ -74,12 +113,17 @@ const DASHES = [[], [6, 3], [2, 2], [8, 2, 2, 2], [4, 4], [1, 3]];
 function chart(kind, columns, places, index) {
   /** @type {Column} */
   let below = [];
-  const lines = Object.entries(columns).map(([name, column], colour) => {
+  const { measured } = kind;
+  const known = Object.entries(columns).filter(
+    ([name, column]) => !measured || (name in measured && places.some((place) => (column[place] ?? null) !== null)),
+  );
+  const lines = known.map(([name, column]) => {
+    const colour = Object.keys(measured ?? columns).indexOf(name);
     const values = places.map((place) => column[place] ?? null);
     const value = values[index] ?? null;
     below = values.map((each, i) => (places[i] < 0 ? null : (each ?? 0) + (below[i] ?? 0)));
     return {
-      label: name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
+      label: measured?.[name] ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
       value: value === null ? (kind.absent ?? UNKNOWN) : kind.format(value),
       points: kind.stacked ? below : values,
       isDrawn: name !== kind.aside,
@@ -125,7 +169,9 @@ export function charts({ data, now }, { minutes, moment }) {
     index,
     isLive: moment === null,
     marks,
-    all: KINDS.map((kind) => chart(kind, samples.series[kind.id] ?? {}, places, index)),
+    all: KINDS.map((kind) => chart(kind, samples.series[kind.group ?? kind.id] ?? {}, places, index)).filter(
+      (each) => !each.measured || each.lines.length > 0,
+    ),
   };
 }
 

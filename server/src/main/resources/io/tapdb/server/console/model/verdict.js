@@ -6,6 +6,7 @@ import { admin, archive, backup } from "./commands.js";
 import { clock, joined, plural } from "./format.js";
 import { outcome } from "./jobs.js";
 import { members, primaryOf } from "./members.js";
+import { slowHeadline } from "./slowness.js";
 
 /** @typedef {{ tone: Tone, headline: string, detail: string, findings: Finding[] }} Verdict */
 
@@ -15,6 +16,7 @@ const CAVEATS = {
   writesLost: "The set runs, but has lost writes",
   replicaWritesLost: "The set runs, but lacks writes that a replica has saved",
   takeoverUnfinished: "The set runs, but its takeover is not finished",
+  slowRequests: slowHeadline,
   backupMissing: "The set is healthy, but has no recent backup",
   backupLost: "The set is healthy, but a part of its backups is lost",
   archiverBehind: "The set is healthy, but its oplog archiver is behind",
@@ -28,11 +30,12 @@ export function verdict({ data, refusals, now, gone }) {
     return { tone: "bad", headline: "This node does not answer", detail, findings: [] };
   }
   if (refusals.health?.code === NOT_ENABLED) {
-    const findings = [...failedJobs(data), ...missingBackup(data)];
+    const slow = data.bottleneck?.slowRequests?.findings ?? [];
+    const findings = [...slow, ...failedJobs(data), ...missingBackup(data)];
     return {
       tone: findings.length ? "warn" : "quiet",
-      headline: "A standalone node",
-      detail: "It has no failover.",
+      headline: slow.length ? slowHeadline(slow[0]) : "A standalone node",
+      detail: slow.length ? "A standalone node has no failover." : "It has no failover.",
       findings,
     };
   }
@@ -48,7 +51,9 @@ export function verdict({ data, refusals, now, gone }) {
   const problems = [...health.problems, ...(primary && !unknown ? [] : lagging(data)), ...failedJobs(data)];
   const warnings = [...health.warnings, ...missingBackup(data)];
   const caveats = Object.entries(CAVEATS).flatMap(([problem, headline]) =>
-    warnings.filter((each) => each.problem === problem).map((finding) => ({ finding, headline })),
+    warnings
+      .filter((each) => each.problem === problem)
+      .map((finding) => ({ finding, headline: typeof headline === "string" ? headline : headline(finding) })),
   );
   const findings = withoutRepeatedCommands([
     ...new Set([...problems, ...caveats.map((each) => each.finding), ...warnings]),

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What surrounds every view: the bar, the verdict, and the login.
 import { NO_LOGIN } from "../model/codes.js";
-import { joined } from "../model/format.js";
+import { joined, percent } from "../model/format.js";
+import { timeShares } from "../model/slowness.js";
 import { verdict } from "../model/verdict.js";
-import { h } from "./dom.js";
+import { h, svg } from "./dom.js";
 import { badge, command, firstOf, given, note, sign } from "./parts.js";
 
 /** @typedef {{ hasPassword: boolean, canLogOut: boolean }} Login */
@@ -45,6 +46,27 @@ export function frame(heard, choices, views, shown, { hasPassword, canLogOut }) 
 
 const brand = () => h("h1", {}, "TapDB");
 
+/** @param {ReturnType<typeof timeShares>} shares */
+function shareBar(shares) {
+  /** @type {(colour: number, from: number, length: number) => Element} */
+  const block = (colour, from, length) =>
+    svg("rect", { x: `${from}%`, width: `${length}%`, height: "100%", fill: `var(--series-${colour})` });
+  const blocks = shares.map(({ colour, from, length }) => block(colour, from, length));
+  const legend = shares.map(({ label, colour, share }) =>
+    h(
+      "span",
+      {},
+      svg("svg", { width: 10, height: 10, "aria-hidden": "true" }, block(colour, 0, 100)),
+      label,
+      h("b", {}, percent(share)),
+    ),
+  );
+  return (
+    shares.length > 0 &&
+    h("div.shares", {}, svg("svg.bar", { "aria-hidden": "true" }, blocks), h("p.legend", {}, "Their time:", legend))
+  );
+}
+
 /** @type {(heard: Heard, choices: Choices, maxFindings: number) => Child} */
 function banner(heard, choices, maxFindings) {
   const said = verdict(heard);
@@ -54,6 +76,7 @@ function banner(heard, choices, maxFindings) {
       "li",
       { "data-key": finding.command ?? finding.problem },
       h("p", {}, finding.text),
+      shareBar(timeShares(finding)),
       finding.command && command(finding.command),
     );
   return (

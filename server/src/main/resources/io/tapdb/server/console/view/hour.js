@@ -37,7 +37,8 @@ function figure({ id, title, unit, lines, stacked }, { time, index, isLive }) {
   });
   return h(
     "figure.card",
-    {},
+    // a plot cannot change its lines, so other lines get another element
+    { "data-key": [id, ...lines.map((line) => line.label)].join() },
     h("figcaption", {}, h("h3", {}, title), note(isLive ? unit : `at ${clock(time[index])}`)),
     plot,
     h("ul.legend", {}, legend),
