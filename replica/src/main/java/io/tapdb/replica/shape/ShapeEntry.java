@@ -19,6 +19,7 @@ public final class ShapeEntry {
   private static final int BYTES = 320;
 
   private static final int STRIPES_BYTES = 32 + 4 * STRIPES;
+  private static final String SEARCH = "SEARCH";
   private static final int MAX_PLAN_CHARS = 300;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final double HALF_LIFE_NANOS = 6 * 3600 * 1e9;
@@ -121,11 +122,18 @@ public final class ShapeEntry {
       timeline = timeline.next(sum(true).sinceMark(timeline.closed()), minute);
     }
     if (!done.plan.isEmpty()) {
-      boolean fits = done.plan.length() <= MAX_PLAN_CHARS;
-      plan = fits ? done.plan : done.plan.substring(0, MAX_PLAN_CHARS) + "...";
+      plan = shown(done.plan);
     }
     bytes += timeline.bytes() + plan.length();
     nextSampleNanos = (Math.floorDiv(done.endNanos, NANOS_PER_SECOND) + 1) * NANOS_PER_SECOND;
+  }
+
+  /** A search names its index as the request does, whether or not that exists: that is a value. */
+  private static String shown(String plan) {
+    if (plan.startsWith(SEARCH)) {
+      return SEARCH;
+    }
+    return plan.length() <= MAX_PLAN_CHARS ? plan : plan.substring(0, MAX_PLAN_CHARS) + "...";
   }
 
   private void addStripe(int stripe) {

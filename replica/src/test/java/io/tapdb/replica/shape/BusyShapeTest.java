@@ -87,6 +87,15 @@ class BusyShapeTest {
     assertThat(entry.within(TimeWindow.HOUR, nanos)).isEqualTo(entry.tally().totals());
   }
 
+  @Test
+  void thePlanOfASearchKeepsNoValueOfItsRequest() {
+    RunningOperation read = read(1);
+    read.plan("SEARCH { secret }");
+    stats.ended("find", read, null, Doc.EMPTY, null);
+
+    assertThat(stats.snapshots().map(ShapeEntry.Snapshot::plan)).containsExactly("SEARCH");
+  }
+
   private RunningOperation ended(RunningOperation read, int afterMillis) {
     nanos += TimeUnit.MILLISECONDS.toNanos(afterMillis);
     read.ended(OperationTimes.Part.PLAN);
