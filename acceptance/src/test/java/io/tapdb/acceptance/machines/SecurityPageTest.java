@@ -87,7 +87,8 @@ class SecurityPageTest {
     Optional<Machines> started = Machines.start(1, directory);
     assumeTrue(started.isPresent(), "this user may not create network namespaces (unshare, ip)");
     try (Machines machines = started.get()) {
-      Path script = Files.writeString(directory.resolve("typed.sh"), script(page) + CONSOLE + EXPORT);
+      Path script =
+          Files.writeString(directory.resolve("typed.sh"), script(page) + CONSOLE + EXPORT);
       String said = machines.run("10.0.0.11", "bash " + script);
       assertThat(said).startsWith("0 ");
       return said;
