@@ -3,9 +3,6 @@ package io.tapdb.replica.port;
 
 import io.tapdb.document.Wait;
 import io.tapdb.document.bson.DocWriter;
-import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
@@ -42,20 +39,24 @@ public final class OperationTimes {
 
   private static final Part[] PARTS = Part.values();
 
-  /** The waits that can be part of several phases. */
-  private static final Set<Wait> OBSTACLES =
-      EnumSet.of(Wait.TRANSACTION, Wait.CONFLICT, Wait.MEMBERS, Wait.CLUSTER_TIME);
-
   /** The duration of each phase, followed by the end time of the last one. */
   private final AtomicLongArray nanos = new AtomicLongArray(PARTS.length + 1);
 
   private volatile Wait awaited = Wait.NOTHING;
 
-  /** What has held up the present phase, even if that wait is over. */
-  private Wait obstacle = Wait.NOTHING;
+  /** Whether another write has held up the present phase, even if that wait is over. */
+  private boolean isInConflict;
 
-  /** The same for the phases that have ended; null while none was held up. */
-  private Wait @Nullable [] obstacles;
+  /** The same for the phases that have ended, a bit for each. */
+  private int conflicts;
+
+  private long memberWaitBeganNanos;
+
+  /** How long the present phase has waited for other members, without a wait that still lasts. */
+  private long memberWaitNanos;
+
+  /** The same for the phases that have ended; null while none has waited. */
+  private long @Nullable [] memberWaits;
 
   OperationTimes(long beganNanos) {
     nanos.setPlain(PARTS.length, beganNanos);
@@ -65,23 +66,36 @@ public final class OperationTimes {
     long since = nanos.getOpaque(PARTS.length);
     nanos.setOpaque(part.place, nanos.getOpaque(part.place) + nowNanos - since);
     nanos.setOpaque(PARTS.length, nowNanos);
-    if (obstacle != Wait.NOTHING && part != Part.REPLICATION) {
-      if (obstacles == null) {
-        obstacles = new Wait[PARTS.length];
-        Arrays.fill(obstacles, Wait.NOTHING);
+    long forMembers = presentMemberWait(nowNanos);
+    if (forMembers > 0 && part != Part.REPLICATION) {
+      if (memberWaits == null) {
+        memberWaits = new long[PARTS.length];
       }
-      obstacles[part.place] = obstacle;
+      memberWaits[part.place] += forMembers;
     }
-    obstacle = Wait.NOTHING;
-    waitsFor(Wait.NOTHING);
+    conflicts |= isInConflict ? 1 << part.place : 0;
+    isInConflict = false;
+    memberWaitNanos = 0;
+    if (awaited != Wait.NOTHING) {
+      awaited = Wait.NOTHING;
+    }
   }
 
-  void waitsFor(Wait what) {
+  void waitsFor(Wait what, NodeClock clock) {
     // most reads never wait, and so never pay for a volatile write
     if (awaited != what) {
-      obstacle = OBSTACLES.contains(what) ? what : obstacle;
+      if (isForMembers(awaited) || isForMembers(what)) {
+        long now = clock.nanos();
+        memberWaitNanos = presentMemberWait(now);
+        memberWaitBeganNanos = now;
+      }
+      isInConflict |= what == Wait.TRANSACTION || what == Wait.CONFLICT;
       awaited = what;
     }
+  }
+
+  private static boolean isForMembers(Wait wait) {
+    return wait == Wait.MEMBERS || wait == Wait.CLUSTER_TIME;
   }
 
   /** What the operation is waiting for; any thread may ask. */
@@ -89,14 +103,24 @@ public final class OperationTimes {
     return awaited;
   }
 
-  /** The wait for other writes or other members that has held up the present phase, if any. */
-  public Wait obstacle() {
-    return obstacle;
+  /** Whether another write has held up the present phase. */
+  public boolean isInConflict() {
+    return isInConflict;
+  }
+
+  /** The same for a phase that has ended. */
+  public boolean wasInConflict(Part part) {
+    return (conflicts & (1 << part.place)) != 0;
+  }
+
+  /** How much of the present phase was spent waiting for other members. */
+  public long presentMemberWait(long nowNanos) {
+    return memberWaitNanos + (isForMembers(awaited) ? nowNanos - memberWaitBeganNanos : 0);
   }
 
   /** The same for a phase that has ended, other than that of the write concern. */
-  public Wait obstacle(Part part) {
-    return obstacles == null ? Wait.NOTHING : obstacles[part.place];
+  public long memberWait(Part part) {
+    return memberWaits == null ? 0 : memberWaits[part.place];
   }
 
   /** When the last phase ended. */

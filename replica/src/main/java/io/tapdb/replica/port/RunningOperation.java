@@ -325,7 +325,7 @@ public final class RunningOperation implements Operation {
 
   @Override
   public void waitsFor(Wait what) {
-    times.waitsFor(what);
+    times.waitsFor(what, clock);
   }
 
   public Wait awaited() {

@@ -181,13 +181,16 @@ public final class Delays {
     TimeSpent time = ofWriteConcern(times.nanos(Part.REPLICATION), now);
     for (Part part : Part.values()) {
       if (part != Part.REPLICATION) {
-        Stage stage = stageOf(times.obstacle(part), usualStage(part, operation, isLarge));
-        time = time.plus(stage, times.nanos(part));
+        Stage stage =
+            times.wasInConflict(part) ? Stage.CONFLICTS : usualStage(part, operation, isLarge);
+        time = withPhase(time, stage, times.nanos(part), times.memberWait(part));
       }
     }
     // a write that fails does not end its last phase
-    Stage last = stageOf(times.obstacle(), Stage.EXECUTION);
-    time = time.plus(last, Math.max(0, now - times.lastEndNanos()));
+    Stage last = times.isInConflict() ? Stage.CONFLICTS : Stage.EXECUTION;
+    time =
+        withPhase(
+            time, last, Math.max(0, now - times.lastEndNanos()), times.presentMemberWait(now));
     return isLarge ? time.plus(Stage.EXECUTION, -time.nanos(Stage.EXECUTION)) : time;
   }
 
@@ -215,11 +218,7 @@ public final class Delays {
     return isLarge ? Stage.EXECUTION : Stage.QUEUE;
   }
 
-  private static Stage stageOf(Wait obstacle, Stage otherwise) {
-    return switch (obstacle) {
-      case TRANSACTION, CONFLICT -> Stage.CONFLICTS;
-      case MEMBERS, CLUSTER_TIME -> Stage.REPLICATION;
-      default -> otherwise;
-    };
+  private static TimeSpent withPhase(TimeSpent time, Stage stage, long nanos, long forMembers) {
+    return time.plus(stage, nanos - forMembers).plus(Stage.REPLICATION, forMembers);
   }
 }
