@@ -18,11 +18,14 @@ record Takeovers(Collection<DatabaseRole> roles) {
 
   /**
    * Whether the link of this replica would bring nothing, because it has taken over all databases.
+   * Once it offers one of them, its origin may have followed it and taken over in turn, which only
+   * the link can find out.
    *
    * @param offers what the origin offered when this member last asked; empty if it has not
    */
   boolean leaveNothingToFollow(List<DatabaseRole> offers) {
     return !own().isEmpty()
+        && own().stream().noneMatch(role -> role.kind() == DatabaseRole.Kind.CARRIED)
         && roles.stream().noneMatch(DatabaseRole::isReadOnly)
         && offers.stream().allMatch(this::isKept);
   }

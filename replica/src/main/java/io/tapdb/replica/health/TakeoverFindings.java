@@ -19,6 +19,8 @@ public final class TakeoverFindings {
   private static final String REPLICA_WRITES_LOST = "replicaWritesLost";
   private static final String UNFINISHED = "takeoverUnfinished";
   private static final String SUPERSEDED = "originSuperseded";
+  private static final String IF_GONE =
+      ". This was its last report. If that set no longer exists, the warning ends a day after it";
   private static final int MAX_NAMES = 5;
 
   private TakeoverFindings() {}
@@ -57,7 +59,8 @@ public final class TakeoverFindings {
             + " has taken over "
             + names(databases)
             + ", and gets no more writes from here. Keep applications away from this set and let it"
-            + " follow that one, or undo the takeover there",
+            + " follow that one, or undo the takeover there"
+            + IF_GONE,
         new DocWriter().put("target", replica).putTexts("databases", databases).build(),
         "");
   }
@@ -94,7 +97,8 @@ public final class TakeoverFindings {
             + " has saved "
             + counted(documents)
             + " as lost writes. Its replSetHealth names the member that has the files, from which"
-            + " tapdb rollback restore puts them back here",
+            + " tapdb rollback restore puts them back here"
+            + IF_GONE,
         new DocWriter().put("target", replica).put("documents", documents).build());
   }
 

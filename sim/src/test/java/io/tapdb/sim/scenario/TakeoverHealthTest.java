@@ -111,6 +111,26 @@ class TakeoverHealthTest {
   }
 
   @Test
+  void aFormerSuccessorThatCannotReachItsNewOriginIsNotToldToLeaveIt() {
+    b.ok("admin", TAKE_OVER);
+    b.setParameter(REPLICAS, "1");
+    b.setParameter(ORIGIN, "''");
+    turn(b, "db", true);
+    turn(b, "two", true);
+    a.setParameter(ORIGIN, "'" + b.uri() + "'");
+    clusters.awaitEqual(b, a, "db", "two");
+
+    a.ok("admin", TAKE_OVER);
+    a.setParameter(ORIGIN, "''");
+    a.setParameter(REPLICAS, "0");
+    b.setParameter(ORIGIN, "'" + a.uri() + "'");
+    clusters.advance(30_000);
+
+    assertThat(warnings(b)).doesNotContain("takeoverUnfinished");
+    assertThat(hasObsoleteLink(b)).isFalse();
+  }
+
+  @Test
   void aLinkThatStillFollowsADatabaseIsNotObsolete() {
     turn(b, "db", false);
     clusters.await(() -> warnings(a).equals(List.of("originSuperseded")));
