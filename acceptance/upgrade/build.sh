@@ -2,14 +2,14 @@
 # shellcheck shell=bash disable=SC2154 # its caller sets variables
 #
 # To be sourced by a script that sets release to a commit. Builds that release, once, into target/, and this version.
-# Sets old and new to their directories. Ends the script if the clone lacks that commit.
+# Sets old and new to their directories. Fails if the clone lacks that commit.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 new=$(cd "$here/../.." && pwd)
 old=$new/target/release-$release
 if ! git -C "$new" cat-file -e "$release^{tree}" 2>/dev/null; then
-  echo "upgrade: the released commit $release is not in this clone, so no set is upgraded from it"
-  exit 0
+  echo "upgrade: the released commit $release is not in this clone, so no set can be upgraded from it" >&2
+  exit 1
 fi
 
 if [[ ! -d $old ]]; then

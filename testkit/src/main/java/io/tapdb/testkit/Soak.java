@@ -22,6 +22,11 @@ public final class Soak {
     return Math.max(min, Math.toIntExact((long) full * percent / 100));
   }
 
+  /** Whether they run at their full length, and so also combine each case with each setting. */
+  public static boolean isWhole() {
+    return percent() == 100;
+  }
+
   /** How long a generated test searches: {@code -Dminutes=M}, or else the share of an hour. */
   public static Duration searchTime() {
     Long minutes = Long.getLong("minutes");

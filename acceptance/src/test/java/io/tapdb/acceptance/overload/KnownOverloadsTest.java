@@ -10,6 +10,7 @@ import io.tapdb.harness.set.NodeCpu;
 import io.tapdb.harness.set.NodeCpu.Times;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
+import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,13 +72,13 @@ class KnownOverloadsTest {
   @TestFactory
   @Tag("soak")
   Stream<DynamicTest> nothingMakesOthersWaitWithASmallHeap() throws IOException {
-    return measured(SMALL_HEAP);
+    return measured(SMALL_HEAP, Overload.DEADLY);
   }
 
   @TestFactory
   @Tag("soak")
   Stream<DynamicTest> nothingMakesOthersWaitWithTheDefaultHeap() throws IOException {
-    return measured(DEFAULT_HEAP);
+    return measured(DEFAULT_HEAP, Overload.SLOW);
   }
 
   private void start(SetShape shape) throws IOException {
@@ -85,10 +86,16 @@ class KnownOverloadsTest {
     node = new Operator(set, 0);
   }
 
-  /** Each load has a new node, so that no collection is of the garbage of earlier ones. */
-  private Stream<DynamicTest> measured(SetShape shape) {
+  /**
+   * Each load has a new node, so that no collection is of the garbage of earlier ones.
+   *
+   * @param shortened the loads that a shortened soak runs with this heap
+   */
+  private Stream<DynamicTest> measured(SetShape shape, List<Overload> shortened) {
     return each(
-        Stream.concat(Overload.DEADLY.stream(), Overload.SLOW.stream()),
+        Soak.isWhole()
+            ? Stream.concat(Overload.DEADLY.stream(), Overload.SLOW.stream())
+            : shortened.stream(),
         overload -> {
           stop();
           start(NodeCpu.withSteadyThreads(shape));
