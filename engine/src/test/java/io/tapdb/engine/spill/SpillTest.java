@@ -54,8 +54,8 @@ class SpillTest {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.addAll(List.of("env", "JAVA_HOME=" + System.getProperty("java.home")));
+    command.add("TAPDB_JAVA_OPTS=-Xmx" + heapMegabytes + "m");
     command.addAll(List.of(System.getProperty("tapdb.root") + "/tapdb", "java"));
-    command.add("-Xmx" + heapMegabytes + "m");
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(
         List.of(SpillScene.class.getName(), directory.toString(), Integer.toString(megabytes)));
