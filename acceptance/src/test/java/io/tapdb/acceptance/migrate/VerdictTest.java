@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.harness.migrate.Move;
 import io.tapdb.harness.node.ToolProcess;
 import io.tapdb.harness.product.Product;
+import io.tapdb.testkit.Eventually;
 import io.tapdb.tools.migrate.state.Progress;
 import io.tapdb.tools.migrate.verify.Difference;
 import io.tapdb.tools.migrate.verify.Verification;
@@ -126,7 +127,7 @@ class VerdictTest {
             .map(each -> each.get("ns") + " " + each.get("verdict"))
             .containsExactly("shop.items equal", "shop.s equal");
 
-        tapdb.run("{update: 'items', updates: [{q: {_id: 1}, u: {$set: {planted: 1}}}]}");
+        Eventually.until("a planted field that stays", VerdictTest::plantsField);
 
         assertThat(Move.events(move.run("verify", 1), "collection").getFirst())
             .containsEntry("origin", 2)
@@ -137,6 +138,17 @@ class VerdictTest {
         writer.join();
       }
     }
+  }
+
+  /**
+   * The move reads a document and writes it whole, which loses a field that was set in between. One
+   * that has survived such a write stays.
+   */
+  private static boolean plantsField() {
+    tapdb.run(
+        "{update: 'items', updates: [{q: {_id: 1, planted: null}, u: [{$set: {planted: '$n'}}]}]}");
+    String survived = "{planted: {$exists: true}, $expr: {$gt: ['$n', '$planted']}}";
+    return tapdb.run("{count: 'items', query: " + survived + "}").getNumber("n").intValue() == 1;
   }
 
   private static void write(AtomicBoolean goesOn) {
