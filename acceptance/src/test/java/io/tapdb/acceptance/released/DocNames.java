@@ -11,25 +11,28 @@ import java.util.regex.Pattern;
 
 /**
  * The names listed in the docs, which other tests compare with a real node: supported operators,
- * stages and options, the keys of the configuration file, the metrics.
+ * stages and options, the keys of the configuration file, the metrics and alerts.
  */
 final class DocNames {
   private static final Pattern WORKS = Pattern.compile("\\| `(.+?)` \\| yes \\| .*");
   private static final Pattern ROW = Pattern.compile("\\| `([\\w.]+)` \\|.*");
+  private static final Pattern ALERT = Pattern.compile("\\| \\[`(\\w+)`].*");
 
   private DocNames() {}
 
   static Set<String> today() throws IOException {
     Set<String> today = new TreeSet<>();
-    add("compatibility", WORKS, today);
-    add("configuration", ROW, today);
-    add("metrics", ROW, today);
+    add("reference", "compatibility", WORKS, today);
+    add("reference", "configuration", ROW, today);
+    add("reference", "metrics", ROW, today);
+    add("operate", "metrics", ALERT, today);
     return today;
   }
 
-  private static void add(String page, Pattern row, Set<String> today) throws IOException {
+  private static void add(String folder, String page, Pattern row, Set<String> today)
+      throws IOException {
     List<String> lines =
-        Files.readAllLines(Released.ROOT.resolve("docs/reference/" + page + ".md"));
+        Files.readAllLines(Released.ROOT.resolve("docs/" + folder + "/" + page + ".md"));
     String section = "";
     for (String line : lines) {
       if (row == WORKS && line.startsWith("## ")) {
