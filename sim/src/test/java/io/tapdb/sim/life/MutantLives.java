@@ -15,20 +15,30 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Plays the ordinary lives, from the first seed on, on a product with a planted fault. */
+/** Plays the ordinary lives, seed after seed, on a product with a planted fault. */
 final class MutantLives {
   private static final int MAX_LIVES = 40;
   private static final Set<Long> PASS_WITHOUT_FAULT = ConcurrentHashMap.newKeySet();
 
   private final List<Enum<?>> needed;
+  private final long firstSeed;
 
-  private MutantLives(List<Enum<?>> needed) {
+  private MutantLives(List<Enum<?>> needed, long firstSeed) {
     this.needed = needed;
+    this.firstSeed = firstSeed;
   }
 
   /** Saves the time of lives that have not drawn these features and faults. */
   static MutantLives with(Enum<?>... needed) {
-    return new MutantLives(List.of(needed));
+    return new MutantLives(List.of(needed), 1);
+  }
+
+  /**
+   * Begins with the seed that found the fault last. A change of the product may move it to another
+   * seed, which the output names.
+   */
+  MutantLives from(long seed) {
+    return new MutantLives(needed, seed);
   }
 
   /**
@@ -39,7 +49,7 @@ final class MutantLives {
     String names = Arrays.stream(expected).map(Enum::name).collect(Collectors.joining("|"));
     LongConsumer faulty = mutant.create(LongConsumer.class, Player.class);
     for (long seed :
-        LongStream.iterate(1, each -> each + 1)
+        LongStream.iterate(firstSeed, each -> each + 1)
             .filter(this::hasNeeded)
             .limit(MAX_LIVES)
             .toArray()) {

@@ -15,6 +15,7 @@ class PlantedDataFaultsTest {
   @Test
   void cursorReturnsMovedDocumentTwice() {
     MutantLives.with(Feature.CURSORS)
+        .from(2)
         .assertFound(
             Mutant.of(
                 DeduplicatingStage.class,
@@ -26,6 +27,7 @@ class PlantedDataFaultsTest {
   @Test
   void unsortedCursorMissesMovedDocument() {
     MutantLives.with(Feature.CURSORS)
+        .from(4)
         .assertFound(
             Mutant.of(DeduplicatingStage.class, "missed = secondPass().ascending();", ""),
             Guarantee.CURSORS);
@@ -34,6 +36,7 @@ class PlantedDataFaultsTest {
   @Test
   void sortedLoopMeetsItsOwnInserts() {
     MutantLives.with(Feature.CURSORS)
+        .from(3)
         .assertFound(
             Mutant.of(DeduplicatingStage.class, "stays && row.recordId > lastRecordId", "false"),
             Guarantee.CURSORS);

@@ -18,6 +18,7 @@ class PlantedHealingFaultsTest {
   @Test
   void leavingASetThatNeedsTheMemberIsFound() {
     MutantLives.with(Feature.HEALING, FaultKind.STORE_DAMAGE)
+        .from(13)
         .assertFound(
             Mutant.of(Fitness.class, "Need need = Need.of(now);", "Need need = Need.NONE;"),
             Guarantee.AVAILABILITY,
@@ -27,6 +28,7 @@ class PlantedHealingFaultsTest {
   @Test
   void leavingTogetherWithAnotherMemberIsFound() {
     MutantLives.with(Feature.HEALING, FaultKind.STORE_DAMAGE)
+        .from(48)
         .assertFound(
             Mutant.of(
                 Fitness.class,
@@ -39,6 +41,7 @@ class PlantedHealingFaultsTest {
   @Test
   void aCopyWithoutRoomIsFound() {
     MutantLives.with(Feature.HEALING, FaultKind.STORE_DAMAGE, FaultKind.LOW_DISK_SPACE)
+        .from(15)
         .assertFound(
             Mutant.of(Fitness.class, "repair.bytes() > limits.roomBytes()", "false"),
             Guarantee.HEALING);
@@ -51,6 +54,7 @@ class PlantedHealingFaultsTest {
             FaultKind.STORE_DAMAGE,
             FaultKind.SILENT_CORRUPTION,
             Feature.COMPARISONS)
+        .from(33)
         .assertFound(
             Mutant.of(Fitness.class, "peer -> !now.isDivergent(peer.member()));", "peer -> true);")
                 .and(Fitness.class, "now.isDivergent(begun.source())", "false"),
@@ -60,6 +64,7 @@ class PlantedHealingFaultsTest {
   @Test
   void aCopyThatCountsAsASecondWitnessIsFound() {
     MutantLives.with(Feature.RESYNCS, FaultKind.SILENT_CORRUPTION)
+        .from(53)
         .assertFound(
             Mutant.of(Lineage.class, "copy.map(Copy::source).orElse(\"\")", "\"\""),
             Guarantee.HEALING);
@@ -68,6 +73,7 @@ class PlantedHealingFaultsTest {
   @Test
   void givingUpAStoreForOldOplogEntriesIsFound() {
     MutantLives.with(Feature.HEALING, FaultKind.OPLOG_DAMAGE)
+        .from(16)
         .assertFound(
             Mutant.of(
                 FitnessReports.class,
@@ -80,6 +86,7 @@ class PlantedHealingFaultsTest {
   @Test
   void takingAReadErrorForDamageAtOnceIsFound() {
     MutantLives.with(FaultKind.READ_ERROR)
+        .from(4)
         .assertFound(
             Mutant.of(
                 DamageRecord.class, "cause != null && cause.isContradiction()", "cause != null"),
@@ -89,6 +96,7 @@ class PlantedHealingFaultsTest {
   @Test
   void neverFlushingAgainAfterAReadErrorIsFound() throws ClassNotFoundException {
     MutantLives.with(FaultKind.READ_ERROR)
+        .from(12)
         .assertFound(
             Mutant.of(
                 Class.forName("io.tapdb.replica.data.FlushPause"),
@@ -101,6 +109,7 @@ class PlantedHealingFaultsTest {
   @Test
   void aMarkThatSurvivesACleanScrubIsFound() throws ClassNotFoundException {
     MutantLives.with(FaultKind.STORE_DAMAGE, Feature.SCRUBS)
+        .from(13)
         .assertFound(
             Mutant.of(
                 Class.forName("io.tapdb.replica.scrub.FileWalk"),

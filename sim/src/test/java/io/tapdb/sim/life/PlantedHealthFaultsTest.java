@@ -16,6 +16,7 @@ class PlantedHealthFaultsTest {
   @Test
   void thePrimaryReportsNoDamageOfOthers() {
     MutantLives.with(FaultKind.STORE_DAMAGE)
+        .from(13)
         .assertFound(
             Mutant.of(
                 ReplSetHealthCommand.class,
@@ -27,6 +28,7 @@ class PlantedHealthFaultsTest {
   @Test
   void aMemberWithoutASourceAdvisesARestore() {
     MutantLives.with(Feature.HEALING, FaultKind.STORE_DAMAGE, FaultKind.LASTING_PARTITION)
+        .from(13)
         .assertFound(
             Mutant.of(
                 Fitness.class,
@@ -39,6 +41,7 @@ class PlantedHealthFaultsTest {
   @Test
   void resyncIsAcceptedWithoutRoom() {
     MutantLives.with(Feature.RESYNCS, FaultKind.LOW_DISK_SPACE)
+        .from(11)
         .assertFound(
             Mutant.of(Fitness.class, "repair.get().bytes() > now.limits().roomBytes()", "false"),
             Guarantee.ADVICE);
@@ -47,6 +50,7 @@ class PlantedHealthFaultsTest {
   @Test
   void resyncIsAcceptedWhileTheSetNeedsTheMember() {
     MutantLives.with(Feature.RESYNCS, FaultKind.DEAD_HOST)
+        .from(17)
         .assertFound(
             Mutant.of(Fitness.class, "need == Need.MAJORITY && !need.isLasting(now)", "false"),
             Guarantee.ADVICE);

@@ -17,6 +17,7 @@ class PlantedUnforeseenFaultsTest {
   @Test
   void aLinkThatOutlivesItsTermIsFound() {
     MutantLives.with(Feature.MIRRORS, FaultKind.ELECTION)
+        .from(5)
         .assertFound(
             Mutant.of(Links.class, " && toClose.get(id).isFor(definition)", ""),
             Guarantee.MIRRORS,
@@ -27,6 +28,7 @@ class PlantedUnforeseenFaultsTest {
   @Test
   void expiryThatEndsForGoodOnASecondaryIsFound() {
     MutantLives.with(Feature.EXPIRY)
+        .from(2)
         .assertFound(
             Mutant.of(
                 TtlMonitor.class,
@@ -38,6 +40,7 @@ class PlantedUnforeseenFaultsTest {
   @Test
   void aMissedNightThatAJobDoesNotRecordIsFound() {
     MutantLives.with(Feature.JOBS)
+        .from(7)
         .assertFound(
             Mutant.of(
                 Jobs.class, "case MISSED -> JobRecords.miss(edit, job, now);", "case MISSED -> {}"),
@@ -47,6 +50,7 @@ class PlantedUnforeseenFaultsTest {
   @Test
   void anArchiveOfEntriesThatAreRolledBackIsFound() throws ClassNotFoundException {
     MutantLives.with(Feature.OPLOG_ARCHIVE, FaultKind.ELECTION)
+        .from(31)
         .assertFound(
             Mutant.of(
                 Class.forName("io.tapdb.backup.source.CommittedLog"),

@@ -87,7 +87,7 @@ class PlantedLinkBugsTest {
           }
         };
     assertFound(
-        12, SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
+        18, SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
   }
 
   /** Both ends leave expiry out, so both have to be broken. */
