@@ -95,6 +95,8 @@ final class Example implements AutoCloseable {
   private Terminal start(List<String> command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     builder.environment().put("JDK_JAVA_OPTIONS", QUICK_START);
+    // Maven sets it to the JDK of the tests, which may be too new for Spark
+    builder.environment().remove("JAVA_HOME");
     terminals.add(new Terminal(builder, directory.resolve("terminal" + terminals.size() + ".log")));
     return terminals.getLast();
   }
