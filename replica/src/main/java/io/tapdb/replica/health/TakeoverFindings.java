@@ -20,7 +20,7 @@ public final class TakeoverFindings {
   private static final String UNFINISHED = "takeoverUnfinished";
   private static final String SUPERSEDED = "originSuperseded";
   private static final String IF_GONE =
-      ". This was its last report. If that set no longer exists, the warning ends a day after it";
+      ". If that set no longer exists, this warning ends a day after its last contact";
   private static final int MAX_NAMES = 5;
 
   private TakeoverFindings() {}
