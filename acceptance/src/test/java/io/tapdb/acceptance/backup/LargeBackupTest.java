@@ -33,7 +33,7 @@ class LargeBackupTest {
 
       assertThat(lines).anyMatch(line -> line.matches("Starting backup .* with \\d+ data blocks"));
       assertThat(lines).anyMatch(line -> line.endsWith("/s, 100%"));
-      assertThat(lines.getLast()).contains(" chunks for 1 collection in ", "813 MiB uncompressed");
+      assertThat(lines.getLast()).contains(" chunks for 1 collection in ", "813 MiB of documents");
       System.out.println(lines.getLast());
     }
     Path dbpath = directory.resolve("restored");
