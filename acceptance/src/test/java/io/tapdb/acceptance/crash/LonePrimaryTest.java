@@ -57,7 +57,7 @@ class LonePrimaryTest {
   @Tag("soak")
   void writesGoOnForTenMinutes() throws Exception {
     int seconds = Soak.scale(600, 30);
-    // a shorter run needs larger documents to write more than the heap holds
+    // larger documents fill the heap within a shorter run
     int kilobytes = Math.min(8, Math.ceilDiv(600, seconds));
     loseSecondary(seconds, kilobytes << 10, true);
   }
@@ -69,15 +69,14 @@ class LonePrimaryTest {
       set.awaitHealthy();
       int primary = set.primary();
       int secondary = 1 - primary;
-      LoadResult before = write(client, "with its secondary", seconds / 2, documentBytes);
+      write(client, "with its secondary", seconds / 2, documentBytes);
       set.process(secondary).kill();
-      int writtenBefore = written.get();
-      LoadResult first = write(client, "without it", seconds / 2, documentBytes);
-      LoadResult second = write(client, "still without it", seconds / 2, documentBytes);
-      System.out.println(before + "\n" + first + "\n" + second);
-      long megabytes = ((long) (written.get() - writtenBefore) * documentBytes) >> 20;
-      assertThat(megabytes).as("MB written").isGreaterThan(HEAP_MEGABYTES);
-      assertThat(second.perSecond()).as("writes that go on").isPositive();
+      int beyondHeap = written.get() + (HEAP_MEGABYTES << 20) / documentBytes;
+      write(client, "without it", seconds / 2, documentBytes);
+      do {
+        LoadResult later = write(client, "still without it", seconds / 2, documentBytes);
+        assertThat(later.perSecond()).as("writes that go on").isPositive();
+      } while (written.get() <= beyondHeap);
       checkMajority(set, client, secondary);
       restart(set, client, primary);
       if (comesBack) {
@@ -92,12 +91,16 @@ class LonePrimaryTest {
     TapAsyncCollection<Document> documents = client.database().async().collection("c");
     byte[] bytes = new byte[documentBytes];
     new Random(documentBytes).nextBytes(bytes);
-    return new ClosedLoop(IN_FLIGHT, new ClosedLoop.Seconds(0), new ClosedLoop.Seconds(seconds))
-        .run(
-            name,
-            () ->
-                documents.insertOne(
-                    new Document("_id", written.incrementAndGet()).append("b", new Binary(bytes))));
+    LoadResult result =
+        new ClosedLoop(IN_FLIGHT, new ClosedLoop.Seconds(0), new ClosedLoop.Seconds(seconds))
+            .run(
+                name,
+                () ->
+                    documents.insertOne(
+                        new Document("_id", written.incrementAndGet())
+                            .append("b", new Binary(bytes))));
+    System.out.println(result);
+    return result;
   }
 
   private static void checkMajority(TestCluster set, TapClient client, int secondary) {
