@@ -12,7 +12,6 @@ import io.tapdb.driver.TapReadConcern;
 import io.tapdb.driver.TapWriteConcern;
 import io.tapdb.driver.TapWriteConcernException;
 import io.tapdb.driver.TapWriteResult;
-import io.tapdb.harness.load.Targets;
 import io.tapdb.harness.set.PrimaryLoss;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.SteadyWriter;
@@ -74,14 +73,14 @@ class LostPrimaryTest {
   @Tag("soak")
   void aSetOfDefaultSettingsLosesItsPrimaryTenTimes() throws Exception {
     try (TestCluster own = TestCluster.start(directory.resolve("own"), DEFAULT)) {
-      judge(PrimaryLoss.KILL, kill(own, Soak.scale(10, 5)));
+      report(PrimaryLoss.KILL, kill(own, Soak.scale(10, 5)));
     }
   }
 
   @ParameterizedTest
   @EnumSource(value = PrimaryLoss.class, mode = EnumSource.Mode.EXCLUDE, names = "KILL")
   @Tag("soak")
-  void aSetOfDefaultSettingsIsSoonWrittenToAgain(PrimaryLoss loss) throws Exception {
+  void aSetOfDefaultSettingsIsWrittenToAgain(PrimaryLoss loss) throws Exception {
     double[] seconds = new double[Soak.scale(10, 5)];
     try (TestCluster own = TestCluster.start(directory.resolve(loss.name()), DEFAULT);
         TapClient client = own.connect("");
@@ -94,14 +93,12 @@ class LostPrimaryTest {
       SetChecks.settle(own);
       SetChecks.conclude(own, client, writer, ALL);
     }
-    judge(loss, seconds);
+    report(loss, seconds);
   }
 
-  private static void judge(PrimaryLoss loss, double... seconds) {
-    WriteInterruptions outages = new WriteInterruptions(seconds);
-    Targets targets = new Targets(false);
-    outages.judge(targets, loss.name(), loss, DEFAULT);
-    assertThat(targets.missed()).as(outages.toString()).isEmpty();
+  /** {@code perf/bench failover} holds these times against their targets. */
+  private static void report(PrimaryLoss loss, double... seconds) {
+    System.out.println(loss + ": " + new WriteInterruptions(seconds));
   }
 
   /** Returns for each round the seconds without an acknowledged write. */
