@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.invariant.Invariant;
 import io.tapdb.invariant.InvariantViolation;
 import java.lang.invoke.VarHandle;
@@ -174,6 +175,7 @@ final class Arena {
 
   /** A copy of so many bytes. */
   byte[] read(int address, int count) {
+    Preemption.beforeCopying(count);
     byte[] bytes = new byte[count];
     for (int done = 0, part; done < count; done += part) {
       int word = address + done / Long.BYTES;

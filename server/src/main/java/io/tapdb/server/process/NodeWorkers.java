@@ -50,6 +50,7 @@ final class NodeWorkers implements Workers {
       int threads,
       int maxThreads,
       int queue,
+      RecordGate records,
       Consumer<Throwable> onFault,
       NodeWorkers reserve) {
     // only short requests begin with more threads than processors: they come to read the disk
@@ -65,6 +66,7 @@ final class NodeWorkers implements Workers {
             new Sizes(few, threads, maxThreads),
             ofRequests,
             state,
+            records,
             queue,
             onFault);
     this.brief =
@@ -73,6 +75,7 @@ final class NodeWorkers implements Workers {
             new Sizes(threads, threads, maxThreads),
             ofBrief,
             state,
+            records,
             queue,
             onFault);
     this.attempts =
@@ -81,14 +84,27 @@ final class NodeWorkers implements Workers {
             new Sizes(few, threads, threads),
             ofBrief,
             state,
+            records,
             queue,
             onFault);
     this.packers =
         new WorkerPool(
-            prefix + "packer-", new Sizes(few, few, few), Sharing.NONE, state, queue, onFault);
+            prefix + "packer-",
+            new Sizes(few, few, few),
+            Sharing.NONE,
+            state,
+            records,
+            queue,
+            onFault);
     this.stopped =
         new WorkerPool(
-            prefix + "brief-end-", new Sizes(1, 1, threads), Sharing.NONE, state, queue, onFault);
+            prefix + "brief-end-",
+            new Sizes(1, 1, threads),
+            Sharing.NONE,
+            state,
+            records,
+            queue,
+            onFault);
     this.reserve = reserve;
   }
 
@@ -104,6 +120,7 @@ final class NodeWorkers implements Workers {
         threads,
         maxThreads(threads, heapBytes),
         queue,
+        new RecordGate(heapBytes),
         onFault,
         reserveFor(threads, queue, onFault));
   }
@@ -116,7 +133,8 @@ final class NodeWorkers implements Workers {
 
   private static NodeWorkers reserveFor(int threads, int queue, Consumer<Throwable> onFault) {
     int few = Math.ceilDiv(threads, CLIENT_THREADS_PER_RESERVED);
-    return new NodeWorkers("reserve-", few, MAX_GROWTH * few, queue, onFault, null);
+    return new NodeWorkers(
+        "reserve-", few, MAX_GROWTH * few, queue, new RecordGate(Long.MAX_VALUE), onFault, null);
   }
 
   @Override

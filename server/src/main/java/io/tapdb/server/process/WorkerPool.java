@@ -40,6 +40,7 @@ public final class WorkerPool implements Workers {
   private final PoolGrowth.Sizes sizes;
   private final Sharing sharing;
   private final AdmissionState admission;
+  private final RecordGate records;
   private final int queueLimit;
   private final Consumer<Throwable> onFault;
   private final AtomicLong looks = new AtomicLong();
@@ -67,6 +68,7 @@ public final class WorkerPool implements Workers {
         new PoolGrowth.Sizes(threads, threads, threads),
         Sharing.NONE,
         new AdmissionState(System.nanoTime()),
+        new RecordGate(Long.MAX_VALUE),
         queue,
         onFault);
   }
@@ -76,11 +78,13 @@ public final class WorkerPool implements Workers {
       PoolGrowth.Sizes sizes,
       Sharing sharing,
       AdmissionState admission,
+      RecordGate records,
       int queueLimit,
       Consumer<Throwable> onFault) {
     this.sizes = sizes;
     this.sharing = sharing;
     this.admission = admission;
+    this.records = records;
     this.onFault = onFault;
     this.queueLimit = queueLimit;
     this.queue = new RunQueue<>(sizes.first(), sizes.max());
@@ -250,6 +254,10 @@ public final class WorkerPool implements Workers {
 
   long looks() {
     return looks.get();
+  }
+
+  RecordGate records() {
+    return records;
   }
 
   Sharing sharing() {

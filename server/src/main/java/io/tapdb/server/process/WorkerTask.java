@@ -32,6 +32,9 @@ final class WorkerTask implements Preemption.Scheduler {
   private long yieldNanos;
   private long turnNanos;
 
+  /** Whether it has had a lease for large records. It needs no second one. */
+  private boolean readsLargeRecords;
+
   WorkerTask(WorkerPool pool, Runnable work, long serviceNanos) {
     this.pool = pool;
     this.work = work;
@@ -70,7 +73,13 @@ final class WorkerTask implements Preemption.Scheduler {
       work.run();
     } else {
       beginTurn();
-      Preemption.run(this, work);
+      try {
+        Preemption.run(this, work);
+      } finally {
+        if (readsLargeRecords) {
+          pool.records().leave(this);
+        }
+      }
     }
   }
 
@@ -122,6 +131,20 @@ final class WorkerTask implements Preemption.Scheduler {
         pool.cancelWait(this);
       }
       pool.admission().preemptedNanos.add(System.nanoTime() - checkpointNanos);
+    }
+  }
+
+  @Override
+  public boolean tryRecordLease() {
+    readsLargeRecords = readsLargeRecords || pool.records().tryEnter(this);
+    return readsLargeRecords;
+  }
+
+  @Override
+  public void awaitRecordLease() {
+    if (!readsLargeRecords) {
+      readsLargeRecords = true;
+      pool.records().enter(this);
     }
   }
 

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.RecordLeases;
 import io.tapdb.engine.admission.io.Preemption;
+import io.tapdb.testkit.Eventually;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,23 @@ class NodeWorkersTest {
       workers.admission().served(false, System.nanoTime());
       Preemption.checkpoint(operation);
     }
+  }
+
+  @Test
+  void tasksThatKeepLargeRecordsForLongLetOthersReadToo() {
+    NodeWorkers small = new NodeWorkers(8, 100, 256L << 20, Throwable::printStackTrace);
+    CountDownLatch read = new CountDownLatch(5);
+    for (int i = 0; i < 5; i++) {
+      small.tryExecuteShort(
+          () -> {
+            Preemption.beforeCopying(RecordLeases.LARGE_BYTES);
+            read.countDown();
+            end.join();
+          });
+    }
+    Eventually.until("all have read", () -> read.getCount() == 0);
+    end.complete(null);
+    assertThat(small.stop()).isTrue();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.tapdb.engine.admission.io;
 
 import io.tapdb.document.Operation;
 import io.tapdb.engine.admission.Demand;
+import io.tapdb.engine.admission.RecordLeases;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,14 @@ public final class Preemption {
 
     /** Counts a long write, and whether it had to wait. */
     void countLongWrite(boolean deferred);
+
+    /** Whether the task may read large records now; if not, it calls {@link #awaitRecordLease}. */
+    default boolean tryRecordLease() {
+      return true;
+    }
+
+    /** Blocks until the task may read large records, which takes a bounded time. */
+    default void awaitRecordLease() {}
   }
 
   /** The time for which a thread has a scheduler. */
@@ -72,6 +81,28 @@ public final class Preemption {
     if (entry % ENTRIES_PER_CHECKPOINT == 0) {
       checkpoint(Operation.UNSTOPPABLE);
     }
+  }
+
+  /** Called before a record is copied to the heap; a large one waits for {@link RecordLeases}. */
+  public static void beforeCopying(int bytes) {
+    Scheduler scheduler = schedulerForCopy(bytes);
+    if (scheduler != null) {
+      scheduler.awaitRecordLease();
+    }
+  }
+
+  /**
+   * For a record whose length is known only from its copy. If this returns false, the caller drops
+   * the copy, calls {@link #beforeCopying}, and reads the record again.
+   */
+  public static boolean mayKeep(int bytes) {
+    Scheduler scheduler = schedulerForCopy(bytes);
+    return scheduler == null || scheduler.tryRecordLease();
+  }
+
+  private static @Nullable Scheduler schedulerForCopy(int bytes) {
+    Preemption current = bytes < RecordLeases.LARGE_BYTES ? null : CURRENT.get();
+    return current == null || current.disabled > 0 ? null : current.scheduler;
   }
 
   /** See {@link Scheduler#countLongWrite}. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.oplog.DiskFullException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -180,7 +181,9 @@ final class OffHeapValues implements AutoCloseable {
   }
 
   private byte[] joined(ByteBuffer list) {
-    byte[] value = new byte[list.getInt()];
+    int length = list.getInt();
+    Preemption.beforeCopying(length);
+    byte[] value = new byte[length];
     int at = 0;
     while (list.hasRemaining()) {
       byte[] piece = load(list.getLong());

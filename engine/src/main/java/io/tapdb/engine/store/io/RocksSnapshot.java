@@ -2,6 +2,7 @@
 package io.tapdb.engine.store.io;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.PrefetchingScan;
@@ -73,7 +74,20 @@ final class RocksSnapshot implements StableSnapshot {
   }
 
   @Override
+  @SuppressWarnings("UnusedVariable")
   public byte[] get(int table, byte[] key) {
+    byte[] value = read(table, key);
+    if (value == null || Preemption.mayKeep(value.length)) {
+      return value;
+    }
+    int length = value.length;
+    // interpreted code would keep the copy while it waits
+    value = null;
+    Preemption.beforeCopying(length);
+    return read(table, key);
+  }
+
+  private byte[] read(int table, byte[] key) {
     try {
       return db.get(options, RocksKeys.key(table, key));
     } catch (RocksDBException failure) {
@@ -249,7 +263,11 @@ final class RocksSnapshot implements StableSnapshot {
     @Override
     public byte[] value() {
       int length = iterator.value(buffer);
-      return fitted(length) ? Arrays.copyOf(buffer, length) : iterator.value();
+      if (fitted(length)) {
+        return Arrays.copyOf(buffer, length);
+      }
+      Preemption.beforeCopying(length);
+      return iterator.value();
     }
 
     /** Whether the buffer has taken all bytes; if not, it grows for the next ones. */
