@@ -21,12 +21,14 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   private static final String KEYS = "{a: [<list 600|#>], s: '<text 100000|x>'}";
   private static final String ONE_LARGE_DOCUMENT =
       "{insert: 'one', documents: [{s: '<text 15000000|x>'}]}";
+  private static final String FLUSHED_DOCUMENT =
+      "{insert: 'one', documents: [{_id: 1, s: '<text 15000000|x>'}]}, {fsync: 1, $db: 'admin'}";
   private static final String LARGE_DOCUMENTS =
       "{insert: 'c', documents: [<list 150|{s: '<text 100000|x>'}>]}";
   private static final String THOUSAND =
       "{insert: 'c', documents: [<list 1000|{a: #}>]}, " + indexes(1, "a: 1");
   private static final String NUMBERED = "{insert: 'c', documents: [<list 40000|{n: #}>]}";
-  private static final String WIDE = "{insert: 'c', documents: [{<list 50000|f#: #>}]}";
+  private static final String WIDE = "<list 10|" + insert("{<list 50000|f#: #>}") + ">";
   private static final String SYLLABLES =
       IntStream.range(0, 245)
           .mapToObj(i -> Character.toString(0xAC00 + 37 * i))
@@ -46,6 +48,13 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               indexes(12, "a: 1, f#: 1") + ", " + insert("{}"),
               "{update: 'c', updates: [{q: {}, u: [{$set: {a: {$range: [0, 1000000]}}}]}]}"),
           of("unread replies of Run", ONE_LARGE_DOCUMENT, unread(Protocol.RUN, 1, 150, "one")),
+          of("unread replies from disk", FLUSHED_DOCUMENT, unread(Protocol.RUN, 1, 150, "one")),
+          of(
+              "unread replies from disk, by id",
+              FLUSHED_DOCUMENT,
+              new Client(
+                  new Manner(Protocol.RUN, Reading.NEVER, 1, 150),
+                  new Recipe("{find: 'one', filter: {_id: 1}}"))),
           of("unread replies of Stream", LARGE_DOCUMENTS, unread(Protocol.STREAM, 1, 1000, "c")),
           of(
               "open cursors with a large $in",
@@ -134,18 +143,6 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               <list 19|{create: 'v#+', viewOn: 'v#', pipeline: [{$unionWith: 'v#'}]}>""",
               counted("v19", "{$match: {}}")));
 
-  /** The heap has to be collected as a whole meanwhile, while most of it is live. */
-  static final Overload FILLS_THE_HEAP =
-      of(
-          "the largest array beside a full cache",
-          "<list 5|"
-              + NUMBERED
-              + ">, "
-              + "{update: 'c', updates: [{q: {}, u: {$set: {s: '<text 900|x>'}}, multi: true}]}",
-          counted("c", "{$match: {s: 0}}")
-              + ", "
-              + pipeline("c", "{$group: {_id: 0, all: {$push: '$s'}}}"));
-
   /** The loads that made others wait or cost too much, and costlier forms of the deadly ones. */
   static final List<Overload> SLOW =
       List.of(
@@ -166,7 +163,15 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
                   {update: 'c', updates: [{q: {_id: 1},
                     u: [{$set: {b: {$filter: {input: '$a', cond: {$in: ['$$this', '$a']}}}}}]}]}"""),
               plain("<list 3000|{update: 'c', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}}]}>")),
-          FILLS_THE_HEAP,
+          of(
+              "the largest array beside a full cache",
+              "<list 5|"
+                  + NUMBERED
+                  + ">, "
+                  + "{update: 'c', updates: [{q: {}, u: {$set: {s: '<text 900|x>'}}, multi: true}]}",
+              counted("c", "{$match: {s: 0}}")
+                  + ", "
+                  + pipeline("c", "{$group: {_id: 0, all: {$push: '$s'}}}")),
           of(
               "10,000 collections",
               "<list 10000|{create: 'c#', writeConcern: {w: 1, j: false}}>",
@@ -216,7 +221,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               insert("{}"),
               """
               {usersInfo: 1, filter: {x: {$in: [
-                <list 170|{$regularExpression: {pattern: '<text 10000|[a]>#', options: ''}}>]}}}"""),
+                <list 680|{$regularExpression: {pattern: '<text 2500|[a]>#', options: ''}}>]}}}"""),
           of("a wide filter", WIDE, find("<list 50000|f#: #>")),
           of("a wide $addFields", WIDE, pipeline("c", "{$addFields: {<list 50000|g#: '$f#'>}}")),
           of(
@@ -259,7 +264,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               {compact: 'd0', force: true}"""));
 
   private static final Pattern ENDLESS =
-      Pattern.compile("views .*|\\$all .*|a wide (filter|\\S+s|schema)|a search for .*");
+      Pattern.compile("views .*|a wide (filter|\\S+s|schema)|a search for .*");
 
   /** Whether it runs for many seconds, as it does in MongoDB. */
   boolean isEndless() {
