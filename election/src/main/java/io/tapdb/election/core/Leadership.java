@@ -139,6 +139,10 @@ final class Leadership {
       core.out.add(new Effect.HoldWrites(true));
     }
     attempt = wanted;
+    // the attempt may end before the next regular heartbeat shows that a member would run now
+    core.peers.all().stream()
+        .filter(peer -> peer.member().isElectable() && !peer.isCandidate())
+        .forEach(peer -> peer.heartbeat.makeDue());
   }
 
   void settle() {

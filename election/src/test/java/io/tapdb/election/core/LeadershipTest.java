@@ -282,6 +282,16 @@ class LeadershipTest {
   }
 
   @Test
+  void aStepDownAsksAtOnceWhoHasBecomeASecondary() {
+    OpTime last = OpTime.of(3, 1, 1);
+    SingleCore bench = SingleCore.of(3).leading().beats(1, MemberState.STARTUP2, 1, last);
+    stepDown(bench, 60, 1, false);
+    assertThat(bench.only(Effect.SendHeartbeat.class).memberId()).isEqualTo(1);
+    bench.beats(1, MemberState.SECONDARY, 1, last);
+    assertThat(bench.only(Effect.AskStepUp.class).memberId()).isEqualTo(1);
+  }
+
+  @Test
   void ofEqualSuccessorsTheFirstIsAskedIfAnybodyIs() {
     SingleCore bench = SingleCore.of(3).leading();
     OpTime last = OpTime.of(3, 1, 1);
