@@ -58,6 +58,10 @@ record StepDownAttempt(
     if (successors.isEmpty() || !isMajority(core, peer -> isCaughtUp(core, peer))) {
       return false;
     }
+    if (cause == Cause.ASKED && successors.stream().noneMatch(Peer::isCandidate)) {
+      // the set would have no primary until one of them may run
+      return false;
+    }
     if (cause == Cause.MAKING_WAY) {
       return core.isLastResort()
           && canBeSpared(core, last -> !core.lastWritten().isAfter(last))
