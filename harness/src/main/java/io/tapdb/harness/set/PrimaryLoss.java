@@ -29,7 +29,8 @@ public enum PrimaryLoss {
 
     @Override
     void giveBack(TestCluster set, int old) {
-      // its process never ended
+      // quick rounds would soon leave no member that may run for election
+      set.admin(old, new Document("replSetFreeze", 0));
     }
   },
   /** The process is frozen and resumed later. */
