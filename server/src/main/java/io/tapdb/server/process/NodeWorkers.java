@@ -45,6 +45,10 @@ final class NodeWorkers implements Workers {
   /** Null in the reserve itself. */
   private final NodeWorkers reserve;
 
+  private interface PoolFactory {
+    WorkerPool create(String name, Sizes sizes, Sharing sharing);
+  }
+
   private NodeWorkers(
       String prefix,
       int threads,
@@ -60,51 +64,14 @@ final class NodeWorkers implements Workers {
     AdmissionState state = new AdmissionState(System.nanoTime());
     Sharing ofRequests = reserve == null ? Sharing.NONE : Sharing.TAKES_TURNS;
     Sharing ofBrief = reserve == null ? Sharing.NONE : Sharing.YIELDS;
-    this.requests =
-        new WorkerPool(
-            prefix + "worker-",
-            new Sizes(few, threads, maxThreads),
-            ofRequests,
-            state,
-            records,
-            queue,
-            onFault);
-    this.brief =
-        new WorkerPool(
-            prefix + "brief-",
-            new Sizes(threads, threads, maxThreads),
-            ofBrief,
-            state,
-            records,
-            queue,
-            onFault);
-    this.attempts =
-        new WorkerPool(
-            prefix + "brief-try-",
-            new Sizes(few, threads, threads),
-            ofBrief,
-            state,
-            records,
-            queue,
-            onFault);
-    this.packers =
-        new WorkerPool(
-            prefix + "packer-",
-            new Sizes(few, few, few),
-            Sharing.NONE,
-            state,
-            records,
-            queue,
-            onFault);
-    this.stopped =
-        new WorkerPool(
-            prefix + "brief-end-",
-            new Sizes(1, 1, threads),
-            Sharing.NONE,
-            state,
-            records,
-            queue,
-            onFault);
+    PoolFactory pools =
+        (name, sizes, sharing) ->
+            new WorkerPool(prefix + name, sizes, sharing, state, records, queue, onFault);
+    this.requests = pools.create("worker-", new Sizes(few, threads, maxThreads), ofRequests);
+    this.brief = pools.create("brief-", new Sizes(threads, threads, maxThreads), ofBrief);
+    this.attempts = pools.create("brief-try-", new Sizes(few, threads, threads), ofBrief);
+    this.packers = pools.create("packer-", new Sizes(few, few, few), Sharing.NONE);
+    this.stopped = pools.create("brief-end-", new Sizes(1, 1, threads), Sharing.NONE);
     this.reserve = reserve;
   }
 
