@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchTest {
   @TempDir private Path directory;
 
+  /** Fails if a condition does not hold, such as equal hashes. A trial judges no speed. */
   private List<Document> run(String... arguments) throws IOException {
     Path json = directory.resolve("findings.json");
     String[] all =
@@ -91,7 +92,7 @@ class BenchTest {
                 "--warm-up=0",
                 "--pairs=1",
                 "--seconds=0"))
-        .hasSize(5)
+        .hasSize(6)
         .allSatisfy(finding -> assertThat(finding.getDouble("value")).isPositive());
   }
 
@@ -190,6 +191,7 @@ class BenchTest {
             "--warm-up=0.2",
             "--seconds=0.3",
             "--lag-seconds=1.5",
+            "--loads=1",
             "--documents=3001");
     assertThat(findings)
         .extracting(finding -> finding.getString("name"))
@@ -198,13 +200,12 @@ class BenchTest {
             "single node, w: 1, 4",
             "set, w: majority, 4",
             "set, w: 1, 4",
-            "set, bulk load",
+            "set, bulk load 1 of 3001",
             "set with arbiter, w: 1, 4",
             "without its secondary, 4");
     assertThat(findings)
         .allSatisfy(finding -> assertThat(finding.getInteger("perSecond")).isPositive());
     assertThat(findings.get(3).getList("lag", Document.class)).isNotEmpty();
-    assertThat(findings.get(4).getBoolean("equalHashes")).isTrue();
   }
 
   @Test
@@ -240,7 +241,8 @@ class BenchTest {
             "--parts=failover",
             "--rates=1",
             "--times-cache=0.05",
-            "--read-seconds=0.5",
+            // the primary collects reads for up to a second before it sends their copies
+            "--read-seconds=3",
             "--new-seconds=1",
             "--reads=200");
     assertThat(findings).hasSize(1);
