@@ -3,6 +3,7 @@ package io.tapdb.acceptance.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.MongoQueryException;
 import io.tapdb.harness.migrate.Move;
 import io.tapdb.harness.node.ToolProcess;
 import io.tapdb.harness.product.Product;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("release")
 class OneSideTest {
+  private static final int CAPPED_POSITION_LOST = 136;
   private static final String IN = " --from OLD --to NEW";
   private static final String BACK = " --from NEW --to OLD";
 
@@ -75,9 +77,7 @@ class OneSideTest {
         () -> {
           old.client().getDatabase("shop").getCollection("large").insertOne(new Document(large));
           old.run("{fsync: 1, $db: 'admin'}");
-          Document oldest =
-              old.client().getDatabase("local").getCollection("oplog.rs").find().limit(1).first();
-          return oldest.get("ts", BsonTimestamp.class).compareTo(unread) > 0;
+          return oldOplogBeginsAfter(unread);
         });
 
     expect(start("status" + IN), 1, "lost: the oplog");
@@ -108,6 +108,20 @@ class OneSideTest {
     expect(start("takeover --at OLD"), 0, "shop.visits: restored");
     assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
     assertThat(old.run("{count: 'visits'}").getNumber("n").intValue()).isEqualTo(2);
+  }
+
+  /** Also false if the oplog is truncated while its first entry is read. */
+  private boolean oldOplogBeginsAfter(BsonTimestamp moment) {
+    try {
+      Document oldest =
+          old.client().getDatabase("local").getCollection("oplog.rs").find().limit(1).first();
+      return oldest.get("ts", BsonTimestamp.class).compareTo(moment) > 0;
+    } catch (MongoQueryException failure) {
+      if (failure.getCode() != CAPPED_POSITION_LOST) {
+        throw failure;
+      }
+      return false;
+    }
   }
 
   /** Without logins, the old cluster stores the way back only at the first write on the new. */
