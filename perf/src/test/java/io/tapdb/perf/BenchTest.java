@@ -173,7 +173,7 @@ class BenchTest {
             "--loads=1",
             "--warm-up=0.2",
             "--pairs=1",
-            "--seconds=0.3",
+            "--seconds=2",
             "--rounds=1");
     assertThat(findings)
         .hasSizeGreaterThanOrEqualTo(11)
