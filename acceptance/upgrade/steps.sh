@@ -34,11 +34,15 @@ set_uri+="&$timeout_option"
 at_set() { timeout 120 "$new/tapdb" shell "$set_uri" --quiet "$@"; }
 at_member() { timeout 120 "$new/tapdb" shell "mongodb://${login}127.0.0.1:$1/?directConnection=true&$timeout_option" --quiet "${@:2}"; }
 
-# Sets leader and followers to the ports of the members.
+# Waits until the set has a primary and two secondaries, and sets leader and followers to their ports.
 look_who_leads() {
-  read -r leader followers < <(
-    at_set --eval 'rs.status().members.map((one) => one.stateStr + one.name.replace(/.*:/, " ")).sort().join(" ").replace(/[A-Z]+ /g, "")'
-  )
+  local ports
+  ports=$(at_set --eval '
+    const states = () => rs.status().members.map((one) => one.stateStr + one.name.replace(/.*:/, " ")).sort().join(" ");
+    let ports;
+    while (!(ports = /^PRIMARY (\d+) SECONDARY (\d+) SECONDARY (\d+)$/.exec(states()))) sleep(100);
+    print(ports.slice(1).join(" "))') || fail "the set does not get a primary and two secondaries"
+  read -r leader followers <<<"$ports"
   read -r -a followers <<<"$followers"
 }
 
