@@ -70,9 +70,11 @@ final class Comparison {
       effects = null;
     }
     Replies results = replies.resultsOnly();
-    Optional<String> ofAround = Tolerance.coveringAround(replies.aroundOnly());
-    if (replies.differAround() && (ofAround.isEmpty() || results.agree())) {
-      return ofAround;
+    if (replies.differAround()) {
+      Optional<String> ofAround = Tolerance.coveringAround(replies.aroundOnly());
+      if (ofAround.isEmpty() || results.agree()) {
+        return ofAround;
+      }
     }
     return Tolerance.covering(results).or(() -> opinions.covering(results));
   }
