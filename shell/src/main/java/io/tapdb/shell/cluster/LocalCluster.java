@@ -87,15 +87,17 @@ public final class LocalCluster {
   /** Starts the members that are down and waits until all answer. */
   public void startMissing() throws IOException, InterruptedException {
     Map<LocalMember, Process> started = new LinkedHashMap<>();
-    for (int i = 0; i < members.size(); i++) {
-      LocalMember member = members.get(i);
+    for (LocalMember member : members) {
       if (member.pid().isEmpty()) {
-        // at the same address as before, a page that is still open goes on
-        started.put(member, startOne(i, member.console().map(URI::getPort).orElse(ANY_PORT)));
+        started.put(member, startOne(member));
       }
     }
     for (LocalMember member : members) {
       boolean isUp = comesUp(member, started.get(member));
+      if (!isUp && !started.containsKey(member)) {
+        // it was still ending when the others were started
+        isUp = comesUp(member, startOne(member));
+      }
       if (!isUp && member.startupErrors().contains(HTTP_PORT)) {
         isUp = comesUp(member, startOne(members.indexOf(member), ANY_PORT));
       }
@@ -112,7 +114,7 @@ public final class LocalCluster {
    * @param process null if it was running before
    */
   private static boolean comesUp(LocalMember member, Process process) throws InterruptedException {
-    BooleanSupplier hasEnded = () -> process != null && !process.isAlive();
+    BooleanSupplier hasEnded = () -> process == null ? member.pid().isEmpty() : !process.isAlive();
     await(
         () -> hasEnded.getAsBoolean() || member.readiness() != Readiness.SILENT,
         "the member on port " + member.port() + " does not answer; its log is " + member.log());
@@ -134,6 +136,11 @@ public final class LocalCluster {
         .map(URI::toString)
         .reduce((some, next) -> some + "  " + next)
         .map(all -> "See the set in a browser:  " + all);
+  }
+
+  /** The console gets the same address as before, so that a page that is still open goes on. */
+  private Process startOne(LocalMember member) throws IOException {
+    return startOne(members.indexOf(member), member.console().map(URI::getPort).orElse(ANY_PORT));
   }
 
   private Process startOne(int number, int httpPort) throws IOException {
@@ -249,10 +256,7 @@ public final class LocalCluster {
   }
 
   private static void stop(LocalMember member) throws InterruptedException {
-    if (member.pid().isEmpty()) {
-      return;
-    }
-    ProcessHandle.of(member.pid().getAsLong()).ifPresent(ProcessHandle::destroy);
+    member.pid().ifPresent(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy));
     await(
         END_SECONDS,
         () -> member.pid().isEmpty(),

@@ -93,12 +93,25 @@ public final class LocalMember {
 
   /** The id of a dead process may have been reused by another program. */
   private static boolean isNode(ProcessHandle process) {
-    return process.isAlive()
-        && process
+    return process
             .info()
             .arguments()
             .map(arguments -> List.of(arguments).contains(MAIN_CLASS))
-            .orElse(true);
+            .orElseGet(() -> !isZombie(process.pid()))
+        && process.isAlive();
+  }
+
+  /**
+   * Whether a process has ended, and only waits to be reaped. Java calls it alive, and in a
+   * container without an init process it stays. It holds its files until its last thread has ended.
+   */
+  private static boolean isZombie(long pid) {
+    try {
+      String status = Files.readString(Path.of("/proc", Long.toString(pid), "status"));
+      return status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n");
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   /**

@@ -7,13 +7,17 @@ import io.tapdb.shell.demo.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
@@ -61,6 +65,35 @@ class StoppedClusterTest {
 
       assertThat(set.isRunning()).isFalse();
     } finally {
+      set.kill();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aMemberThatEndsDuringAStartIsStartedThoughNobodyReapsIt(@TempDir Path directory)
+      throws Exception {
+    int port = freePair();
+    LocalCluster set =
+        new LocalCluster(directory, new Layout(1, false, port, Map.of()), TestNode.command());
+    // the child looks like a node, and ends with its input; sleep never reaps it
+    String script =
+        "exec 3<&0; sh -c 'echo $$; read line' io.tapdb.server.Main <&3 & exec sleep 300";
+    Process parent = new ProcessBuilder("sh", "-c", script).start();
+    try {
+      Path data = Files.createDirectory(directory.resolve("" + port));
+      Files.writeString(data.resolve("tapdb.lock"), parent.inputReader().readLine());
+      FutureTask<LocalMember> start = new FutureTask<>(set::start);
+      try (ServerSocket silent = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        Thread.ofPlatform().daemon().start(start);
+        silent.accept().close();
+      }
+
+      parent.getOutputStream().close();
+
+      assertThat(start.get().state()).isEqualTo("PRIMARY");
+    } finally {
+      parent.destroyForcibly().waitFor();
       set.kill();
     }
   }
