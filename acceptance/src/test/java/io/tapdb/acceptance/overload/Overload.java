@@ -28,7 +28,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   private static final String THOUSAND =
       "{insert: 'c', documents: [<list 1000|{a: #}>]}, " + indexes(1, "a: 1");
   private static final String NUMBERED = "{insert: 'c', documents: [<list 40000|{n: #}>]}";
-  private static final String WIDE = "<list 10|" + insert("{<list 50000|f#: #>}") + ">";
+  private static final String WIDE = "<list 30|" + insert("{<list 50000|f#: #>}") + ">";
   private static final String SYLLABLES =
       IntStream.range(0, 245)
           .mapToObj(i -> Character.toString(0xAC00 + 37 * i))
@@ -222,12 +222,17 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               """
               {usersInfo: 1, filter: {x: {$in: [
                 <list 680|{$regularExpression: {pattern: '<text 2500|[a]>#', options: ''}}>]}}}"""),
-          of("a wide filter", WIDE, find("<list 50000|f#: #>")),
-          of("a wide $addFields", WIDE, pipeline("c", "{$addFields: {<list 50000|g#: '$f#'>}}")),
+          of("a wide filter", WIDE, findIds("<list 50000|f#: #>")),
+          of(
+              "a wide $addFields",
+              WIDE,
+              pipeline(
+                  "c",
+                  "{$addFields: {<list 50000|g#: '$f#'>}}, {$group: {_id: {$bsonSize: '$$ROOT'}}}")),
           of(
               "a wide schema",
               WIDE,
-              find("$jsonSchema: {properties: {<list 50000|f#: {minimum: 0}>}}")),
+              findIds("$jsonSchema: {properties: {<list 50000|f#: {minimum: 0}>}}")),
           of(
               "a wide filter on a wildcard index",
               insert("{<list 5000|f#: #>}") + ", " + indexes(1, "'$**': 1"),
@@ -266,7 +271,7 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   private static final Pattern ENDLESS =
       Pattern.compile("views .*|a wide (filter|\\S+s|schema)|a search for .*");
 
-  /** Whether it runs for many seconds, as it does in MongoDB. */
+  /** Whether it runs for many seconds before its first batch, as it does in MongoDB. */
   boolean isEndless() {
     return ENDLESS.matcher(name).matches();
   }
@@ -320,6 +325,10 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
 
   private static String find(String conditions) {
     return "{find: 'c', filter: {" + conditions + "}, maxTimeMS: 5000}";
+  }
+
+  private static String findIds(String conditions) {
+    return "{find: 'c', filter: {" + conditions + "}, projection: {_id: 1}, maxTimeMS: 5000}";
   }
 
   private static String pipeline(String collection, String stages) {
