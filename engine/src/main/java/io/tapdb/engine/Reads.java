@@ -15,6 +15,7 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.projection.Projection;
+import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.engine.advice.IndexAdvisor;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;

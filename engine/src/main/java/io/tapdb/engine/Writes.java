@@ -8,6 +8,7 @@ import io.tapdb.document.Timestamps;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.modify.BucketInsert;
 import io.tapdb.engine.modify.DeleteOne;

@@ -2,7 +2,7 @@
 package io.tapdb.commands.dispatch;
 
 import io.tapdb.document.WouldBlock;
-import io.tapdb.engine.ShortOperation;
+import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.replica.session.TransactionUse;
 
 /**

@@ -8,7 +8,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.ShortOperation;
+import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;

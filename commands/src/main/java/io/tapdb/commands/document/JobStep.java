@@ -15,7 +15,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.ShortOperation;
+import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.engine.request.FindAndModifyRequest;
 import io.tapdb.links.job.Job;
 import io.tapdb.replica.data.NodeData;

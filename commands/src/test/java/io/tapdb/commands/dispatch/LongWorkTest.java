@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.admission.RecordLeases;
 import io.tapdb.replica.port.Connection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +122,29 @@ class LongWorkTest {
     Pending first = begin("{find: 'c', limit: 1}");
     node.threads().settle();
     assertThat(TestNode.at(first.reply(), "cursor.firstBatch.0._id").string()).isEqualTo("small");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{find: 'large', filter: {_id: 1}, projection: {_id: 1}}",
+        "{update: 'large', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}}]}",
+        "{delete: 'large', deletes: [{q: {_id: 1}, limit: 1}]}",
+        "{findAndModify: 'large', query: {_id: 1}, update: {$inc: {n: 1}}, fields: {n: 1}}"
+      })
+  void aRequestByIdAmongLargeDocumentsLeavesTheThreadsOfShortOnesAlone(String request) {
+    String text = "x".repeat(RecordLeases.LARGE_BYTES);
+    node.ok("{insert: 'large', documents: [{_id: 1, s: '" + text + "'}]}");
+    node.threads().holdLongOnes(true);
+    Pending large = begin(request);
+    Pending small = begin("{find: 'c', filter: {_id: 'small'}}");
+    node.threads().settle();
+    assertThat(large.isDone()).isFalse();
+    assertThat(small.isDone()).isTrue();
+    node.threads().holdLongOnes(false);
+    node.threads().settle();
+    assertThat(large.reply().get("ok").float64()).isEqualTo(1.0);
+    assertThat(large.reply().has("writeErrors")).isFalse();
   }
 
   @Test

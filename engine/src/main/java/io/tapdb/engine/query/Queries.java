@@ -13,6 +13,8 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.NormalForm;
 import io.tapdb.document.sort.Spill;
+import io.tapdb.engine.admission.RecordLeases;
+import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.plan.CountRows;
@@ -25,6 +27,7 @@ import io.tapdb.engine.planner.QueryPlan;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.Verbosity;
+import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.Tables;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -93,6 +96,7 @@ public final class Queries {
         first.close();
         return new EmptyCursor();
       }
+      requireTimeForLargeRecords(collection, first, operation);
       ScanContext context = new ScanContext(views, first, collection, false);
       context.operation(passed);
       if (isAttempt) {
@@ -105,6 +109,20 @@ public final class Queries {
       passed.queryMemory().close();
       first.close();
       throw failed;
+    }
+  }
+
+  /**
+   * Sends a request from an event loop to the long ones if the usual document is large. Among the
+   * short ones, a burst of them would hold every thread.
+   */
+  private static void requireTimeForLargeRecords(
+      CollectionEntry collection, ReadView view, Operation operation) {
+    if (view.snapshot().isMemoryOnly()) {
+      CollectionTotals totals = view.snapshot().totals(collection.recordTable());
+      if (totals.bytes() >= Math.max(1, totals.records()) * RecordLeases.LARGE_BYTES) {
+        ShortOperation.requireTime(operation);
+      }
     }
   }
 
@@ -125,6 +143,7 @@ public final class Queries {
       view.catalog().refuseView(query.request().namespace());
       return null;
     }
+    requireTimeForLargeRecords(collection, view, operation);
     try (ScanContext context = ScanContext.borrowed(view, collection)) {
       context.operation(operation);
       QueryPlan plan =

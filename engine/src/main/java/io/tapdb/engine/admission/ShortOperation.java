@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.tapdb.engine;
+package io.tapdb.engine.admission;
 
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.CostlySearch;
