@@ -216,7 +216,7 @@ class ChartTest {
 
   /** With {@code --reuse-values}, Helm gives the new templates the defaults of the old chart. */
   @ParameterizedTest
-  @ValueSource(strings = {Programs.RELEASE_0_7_0, Programs.RELEASE_0_8_0})
+  @ValueSource(strings = {Programs.RELEASE_0_7_0, Programs.RELEASE_0_8_0, Programs.RELEASE_0_9_0})
   void anUpgradeFromAReleasedChartChangesNothingImmutable(String commit) throws Exception {
     Path chart = programs.releasedChart(commit);
     String values = "tls.existingSecret=own,storage.className=fast";

@@ -21,6 +21,7 @@ record Programs(Path home) {
 
   static final String RELEASE_0_7_0 = "a20ae198";
   static final String RELEASE_0_8_0 = "712ec6ed";
+  static final String RELEASE_0_9_0 = "1855e22e";
 
   Path kubeconfig() {
     return home.resolve("kubeconfig");

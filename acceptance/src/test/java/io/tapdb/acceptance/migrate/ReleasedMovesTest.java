@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedMovesTest {
   private static final String RELEASE_0_7_0 = "a20ae198";
   private static final String RELEASE_0_8_0 = "712ec6ed";
+  private static final String RELEASE_0_9_0 = "1855e22e";
 
   @AutoClose private Deployment old;
   @AutoClose private Deployment tapdb;
@@ -48,7 +49,7 @@ class ReleasedMovesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RELEASE_0_7_0, RELEASE_0_8_0})
+  @ValueSource(strings = {RELEASE_0_7_0, RELEASE_0_8_0, RELEASE_0_9_0})
   void aCopyThatItBeganIsFinished(String commit) throws IOException, InterruptedException {
     old.fill(Seeds.random());
     try (ToolProcess run = released(commit, in, "run", "--max-rate=0.5")) {
@@ -62,7 +63,7 @@ class ReleasedMovesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RELEASE_0_7_0, RELEASE_0_8_0})
+  @ValueSource(strings = {RELEASE_0_7_0, RELEASE_0_8_0, RELEASE_0_9_0})
   void itsWayBackIsFinished(String commit) throws IOException, InterruptedException {
     releasedWayBack(commit).close();
     tapdb.run("{insert: 'items', documents: [{_id: 2}]}");
@@ -97,9 +98,11 @@ class ReleasedMovesTest {
     assertThat(Expiring.ages(old)).isEqualTo(Expiring.AGES);
   }
 
-  @Test
-  void aTakeoverRestoresTheAgesThatItStored() throws IOException, InterruptedException {
-    try (ToolProcess reverse = releasedWayBack(RELEASE_0_8_0)) {
+  @ParameterizedTest
+  @ValueSource(strings = {RELEASE_0_8_0, RELEASE_0_9_0})
+  void aTakeoverRestoresTheAgesThatItStored(String commit)
+      throws IOException, InterruptedException {
+    try (ToolProcess reverse = releasedWayBack(commit)) {
       takeOver(0);
       Move.awaitExit(reverse, 1);
     }
