@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.bson.Document;
@@ -49,11 +48,9 @@ final class CatalogWorkload implements Workload {
   private final MongoDatabase database;
   private final MongoCollection<Document> products;
   private final List<Document> model = new ArrayList<>();
-  private final BooleanSupplier isPastUpgrade;
   private int revision;
 
-  CatalogWorkload(MongoClient client, MongoDatabase database, BooleanSupplier isPastUpgrade) {
-    this.isPastUpgrade = isPastUpgrade;
+  CatalogWorkload(MongoClient client, MongoDatabase database) {
     this.client = client;
     this.database = database;
     products = database.getCollection(PRODUCTS);
@@ -95,9 +92,7 @@ final class CatalogWorkload implements Workload {
           .containsExactlyInAnyOrderElementsOf(
               model.stream().filter(each -> each.get("name").equals(name)).toList());
     } catch (MongoCommandException refused) {
-      if (isPastUpgrade.getAsBoolean()) {
-        assertThat(refused.getCode()).as("%s", refused).isNotEqualTo(INDEX_UNAVAILABLE);
-      }
+      assertThat(refused.getCode()).as("%s", refused).isNotEqualTo(INDEX_UNAVAILABLE);
       throw refused;
     }
   }

@@ -15,7 +15,6 @@ import com.mongodb.client.MongoDatabase;
 import io.tapdb.sim.life.model.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.bson.Document;
@@ -27,10 +26,8 @@ final class CursorWorkload implements Workload {
   private static final int RANGE = 6;
 
   private final MongoCollection<Document> invoices;
-  private final BooleanSupplier isGuaranteed;
 
-  CursorWorkload(MongoDatabase database, BooleanSupplier isGuaranteed) {
-    this.isGuaranteed = isGuaranteed;
+  CursorWorkload(MongoDatabase database) {
     invoices = database.getCollection("invoices").withReadConcern(ReadConcern.LOCAL);
     invoices.createIndex(ascending("state", "due"));
     invoices.insertMany(
@@ -46,7 +43,6 @@ final class CursorWorkload implements Workload {
 
   @Override
   public void step(RandomGenerator random) {
-    boolean isJudged = isGuaranteed.getAsBoolean();
     int first = random.nextInt(INVOICES - RANGE);
     List<Integer> returned = new ArrayList<>();
     invoices
@@ -60,10 +56,8 @@ final class CursorWorkload implements Workload {
                     eq(first + random.nextInt(RANGE)), set("state", random.nextInt(STATES)));
               }
             });
-    if (isJudged) {
-      assertThat(returned)
-          .containsExactlyInAnyOrderElementsOf(
-              IntStream.range(first, first + RANGE).boxed().toList());
-    }
+    assertThat(returned)
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(first, first + RANGE).boxed().toList());
   }
 }

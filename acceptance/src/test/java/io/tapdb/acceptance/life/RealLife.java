@@ -56,9 +56,6 @@ final class RealLife implements AutoCloseable {
   private CatalogWorkload catalog;
   private Backups backups;
 
-  /** 0.8.0 guarantees neither cursors nor that a search reaches a member with its index. */
-  private volatile boolean isPastUpgrade;
-
   RealLife(TestCluster set, Path directory) {
     this.set = set;
     this.directory = directory;
@@ -77,7 +74,6 @@ final class RealLife implements AutoCloseable {
     if (!skipsUpgrade && !violations.check(Guarantee.UPGRADES, () -> upgrade(order))) {
       return violations.all();
     }
-    isPastUpgrade = true;
     List<Event> events = shuffled(Event.values(), random);
     // every life has at least one unplanned failover
     Event failover = random.nextBoolean() ? Event.KILL : Event.PAUSE;
@@ -107,13 +103,13 @@ final class RealLife implements AutoCloseable {
 
   private void startWorkloads(RandomGenerator random) {
     IntStream.range(0, set.size()).forEach(members::awaitReady);
-    catalog = new CatalogWorkload(client, database, () -> isPastUpgrade);
+    catalog = new CatalogWorkload(client, database);
     for (Workload workload :
         List.of(
             catalog,
             new AppendWorkload(database),
             new TransferWorkload(client, database),
-            new CursorWorkload(database, () -> isPastUpgrade),
+            new CursorWorkload(database),
             new StreamWorkload(database))) {
       threads.add(new WorkloadThread(workload, fork(random), violations));
     }

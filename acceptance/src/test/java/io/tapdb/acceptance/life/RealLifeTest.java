@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Goal: the guarantees hold with the parts that the simulator replaces by fakes. Method: a set of
  * the release whose launcher {@code -Dlife.from} names goes through a {@link RealLife}. With {@code
- * -Dlife.skipUpgrade} it stays on that release, whose known faults the checkers must then report.
+ * -Dlife.skipUpgrade} it stays on that release.
  */
 @Tag("release")
 @Timeout(1800)
