@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
+import org.bson.Document;
 
 /**
  * Backups in several places and with several keys, as expected since 0.8.0. Buckets are served by
@@ -27,7 +29,7 @@ import org.bson.BsonDocument;
 final class ExpectedBackups implements AutoCloseable {
   static final Set<String> CHECKED = Set.of("keys", "refusedKeys", "backups", "drill", "restores");
 
-  private static final String S3 = "s3://";
+  static final String S3 = "s3://";
 
   private final Expected expected;
   private final Path directory;
@@ -50,17 +52,51 @@ final class ExpectedBackups implements AutoCloseable {
 
   void checkListings() throws Exception {
     for (BsonDocument place : expected.list("backups")) {
-      String said = succeed(place, "--check");
-      assertThat(said).endsWith("no damage");
-      assertThat(said.lines().filter(line -> line.contains(": complete, ")))
-          .map(line -> line.substring(0, line.indexOf(':')))
-          .isEqualTo(plain(place).getList("names", String.class));
+      checkListing(place, plain(place).getList("names", String.class));
+    }
+  }
+
+  private void checkListing(BsonDocument place, List<String> names) throws Exception {
+    String said = succeed(place, "--check");
+    assertThat(said).endsWith("no damage");
+    assertThat(said.lines().filter(line -> line.contains(": complete, ")))
+        .map(line -> line.substring(0, line.indexOf(':')))
+        .isEqualTo(names);
+  }
+
+  private List<BsonDocument> placesWith(String key) {
+    return expected.list("backups").stream().filter(place -> place.containsKey(key)).toList();
+  }
+
+  void checkSpans() throws Exception {
+    for (BsonDocument place : placesWith("spans")) {
+      String said = succeed(place, "--spans", "--json");
+      assertThat(BsonDocument.parse(said.lines().toList().getLast()))
+          .containsAllEntriesOf(place.getDocument("spans"));
+    }
+  }
+
+  /** Removes backups, so it comes last. */
+  void checkPruning() throws Exception {
+    for (BsonDocument place : placesWith("prune")) {
+      Document wanted = plain(place.getDocument("prune"));
+      List<String> prune = new ArrayList<>(wanted.getList("options", String.class));
+      prune.add("--prune");
+      ToolRun held = run("backup", place, prune);
+      assertThat(held.out() + held.err()).contains("is on hold");
+      checkListing(place, plain(place).getList("names", String.class));
+
+      for (List<String> options : List.of(List.of("--release-hold"), prune)) {
+        ToolRun run = run("backup", place, options);
+        assertThat(run.code()).as("%s", run).isZero();
+      }
+      checkListing(place, wanted.getList("leaves", String.class));
     }
   }
 
   void checkRefusedKeys() throws Exception {
     for (BsonDocument place : expected.list("refusedKeys")) {
-      ToolRun run = restore(place, List.of("--check"));
+      ToolRun run = run("restore", place, List.of("--check"));
       assertThat(run.code()).as("%s", run).isNotZero();
       assertThat(run.err()).contains(text(place, "says"));
     }
@@ -79,7 +115,22 @@ final class ExpectedBackups implements AutoCloseable {
       List<String> options = new ArrayList<>(plain(restore).getList("options", String.class));
       options.add("--dbpath=" + dbpath);
       succeed(restore, options.toArray(String[]::new));
+      if (restore.containsKey("searchFiles")) {
+        assertThat(searchIndexesIn(dbpath)).hasSize(restore.getInt32("searchFiles").getValue());
+      }
       checkRestored(restore, dbpath);
+    }
+  }
+
+  /** The directories in which search indexes have files. */
+  private static List<Path> searchIndexesIn(Path dbpath) throws IOException {
+    Path search = dbpath.resolve("search");
+    try (Stream<Path> all = Files.walk(dbpath)) {
+      return all.filter(Files::isRegularFile)
+          .map(Path::getParent)
+          .filter(parent -> search.equals(parent.getParent()))
+          .distinct()
+          .toList();
     }
   }
 
@@ -87,12 +138,17 @@ final class ExpectedBackups implements AutoCloseable {
     ExpectedMoments moments = new ExpectedMoments(expected);
     String moment = text(restore, "moment");
     boolean writes = plain(restore).getBoolean("laterWrites", false);
+    List<String> options = new ArrayList<>(moments.options());
+    if (writes) {
+      options.add("--auth");
+    }
     try (RunningDirectories node =
-        RunningDirectories.start(
-            Map.of(dbpath, 0),
-            writes ? List.of("--auth") : List.of(),
-            writes ? expected.root() : "")) {
+        RunningDirectories.start(Map.of(dbpath, 0), options, writes ? expected.root() : "")) {
       moments.check(node.primary(), moment);
+      moments.checkScripts(node.primary(), moment);
+      if (plain(restore).getInteger("searchFiles", 0) > 0) {
+        moments.checkGraphs(node.primary(), moment);
+      }
       if (writes) {
         expected.checkUsers(node);
         expected.checkRefused(node.primary());
@@ -111,13 +167,13 @@ final class ExpectedBackups implements AutoCloseable {
   }
 
   private String succeed(BsonDocument place, String... options) throws Exception {
-    ToolRun run = restore(place, List.of(options));
+    ToolRun run = run("restore", place, List.of(options));
     assertThat(run.code()).as("%s", run).isZero();
     return run.out();
   }
 
-  /** Runs {@code tapdb restore} with the {@code dir} and the {@code key} of a place. */
-  private ToolRun restore(BsonDocument place, List<String> options) throws Exception {
+  /** Runs a tool with the {@code dir} and the {@code key} of a place. */
+  private ToolRun run(String tool, BsonDocument place, List<String> options) throws Exception {
     List<String> arguments = new ArrayList<>(options);
     if (place.isString("key")) {
       String key = text(expected.document("keys"), text(place, "key"));
@@ -126,16 +182,16 @@ final class ExpectedBackups implements AutoCloseable {
     String dir = text(place, "dir");
     if (server != null && dir.startsWith(S3)) {
       arguments.add("--dir=" + dir);
-      return restoreFromServer(arguments);
+      return runWithServer(tool, arguments);
     }
     arguments.add("--dir=" + directory.resolve(dir.replace(S3, "s3/")));
-    arguments.addFirst("restore");
+    arguments.addFirst(tool);
     return ToolRun.of(arguments.toArray(String[]::new));
   }
 
   /** The tool finds the server in its environment, so it needs a process of its own. */
-  private ToolRun restoreFromServer(List<String> arguments) throws Exception {
-    List<String> command = TestLauncher.command("restore", List.of());
+  private ToolRun runWithServer(String name, List<String> arguments) throws Exception {
+    List<String> command = TestLauncher.command(name, List.of());
     command.addAll(arguments);
     try (ToolProcess tool =
         ToolProcess.of(S3Server.with(server.environment(), new ProcessBuilder(command)))) {

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
+import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
@@ -31,7 +32,29 @@ record ExpectedMoments(Expected expected) {
   /** The moment at which the set ended. */
   static final String KILLED = "killed";
 
+  /** Follows a moment in the name of answers that hold after {@link #writeLater}. */
+  static final String LATER = ", later";
+
+  /** Ends the name of answers that need the {@link #options}. */
+  static final String SCRIPTS = ", scripts";
+
   private static final Duration BUILDING = Duration.ofMinutes(5);
+
+  /** The options with which a node gives all answers. */
+  List<String> options() {
+    boolean hasScripts =
+        expected.list("queries").stream()
+            .flatMap(query -> query.getDocument("answers").keySet().stream())
+            .anyMatch(moment -> moment.endsWith(SCRIPTS));
+    return hasScripts ? List.of("--javascript") : List.of();
+  }
+
+  /** Compares the answers that need JavaScript. */
+  void checkScripts(TapClient node, String moment) {
+    if (!options().isEmpty()) {
+      checkAnswers(node, moment + SCRIPTS);
+    }
+  }
 
   /** Compares collections, search indexes and answers. */
   void check(TapClient node, String moment) {
@@ -129,7 +152,8 @@ record ExpectedMoments(Expected expected) {
   /** Compares the answers that hold after {@link #writeLater}. */
   void checkLater(TapClient node, String moment) {
     checkSearchIndexes(node, moment);
-    checkAnswers(node, moment + ", later");
+    checkAnswers(node, moment + LATER);
+    checkScripts(node, moment + LATER);
   }
 
   private void checkAnswers(TapClient node, String moment) {
@@ -187,11 +211,41 @@ record ExpectedMoments(Expected expected) {
     return found.equals(wanted);
   }
 
-  private static void checkKeys(TapClient node, BsonDocument query, String moment) {
+  private static BsonDocument explain(TapClient node, BsonDocument query) {
     BsonDocument explain =
         new BsonDocument("explain", query.get("command"))
             .append("verbosity", new BsonString("executionStats"));
-    BsonDocument work = run(node, text(query, "db"), explain).getDocument("executionStats");
+    return run(node, text(query, "db"), explain);
+  }
+
+  /** For a node with the release's search files: an answer by a scan says nothing about a graph. */
+  void checkGraphs(TapClient node, String moment) {
+    expected.list("queries").stream()
+        .filter(query -> query.getBoolean("graph", BsonBoolean.FALSE).getValue())
+        .filter(query -> query.getDocument("answers").containsKey(moment))
+        .forEach(query -> checkGraph(node, query, moment));
+  }
+
+  private static void checkGraph(TapClient node, BsonDocument query, String moment) {
+    BsonDocument way = explain(node, query);
+    assertThat(sum(way, "graphSearches"))
+        .as("graphs walked to the end for %s at '%s': %s", text(query, "name"), moment, way)
+        .isGreaterThan(sum(way, "abandonedGraphSearches"));
+  }
+
+  /** The sum of the fields with that name, at any depth. */
+  private static long sum(BsonValue value, String name) {
+    if (value instanceof BsonDocument document) {
+      return document.getNumber(name, new BsonInt32(0)).longValue()
+          + sum(new BsonArray(List.copyOf(document.values())), name);
+    }
+    return value instanceof BsonArray all
+        ? all.stream().mapToLong(each -> sum(each, name)).sum()
+        : 0;
+  }
+
+  private static void checkKeys(TapClient node, BsonDocument query, String moment) {
+    BsonDocument work = explain(node, query).getDocument("executionStats");
     assertThat(work.getNumber("totalKeysExamined").intValue())
         .as("keys examined for %s at '%s'", text(query, "name"), moment)
         .isLessThanOrEqualTo(query.getDocument("keysAtMost").getInt32(moment).getValue());

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /** What members have recorded beside their data, as expected since 0.8.0. */
@@ -74,10 +75,34 @@ record ExpectedRecords(Expected expected) {
       assertThat(status.get("featureLevel")).isEqualTo(expected.value("featureLevel"));
       assertThat(status.getDocument("scrub").getDocument("last"))
           .containsAllEntriesOf(expected.document("scrub").getDocument("" + port));
+      checkPlaces(status);
       checkHorizons(member);
       checkComparison(member);
     }
     checkHistory(set.at(expected.ports().getFirst()));
+  }
+
+  /** The file, if any, that marks a member of a set as a copy until a comparison confirms it. */
+  List<Path> lineage(Path set) {
+    BsonDocument history = expected.document("history");
+    return history.containsKey("lineage")
+        ? List.of(set.resolve(text(history, "lineage")))
+        : List.of();
+  }
+
+  private void checkPlaces(BsonDocument status) {
+    BsonDocument history = expected.document("history");
+    if (history.containsKey("places")) {
+      BsonArray places = status.getDocument("backups").getArray("places");
+      for (BsonValue each : places) {
+        String place = text(each.asDocument(), "place");
+        if (!place.startsWith(ExpectedBackups.S3)) {
+          each.asDocument()
+              .put("place", new BsonString(place.substring(place.lastIndexOf('/') + 1)));
+        }
+      }
+      assertThat(places).containsExactlyInAnyOrderElementsOf(history.getArray("places"));
+    }
   }
 
   private void checkHorizons(TapClient member) {

@@ -4,6 +4,7 @@ package io.tapdb.acceptance.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.driver.TapClient;
+import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OthersDirectoriesTest {
   private static final Path OTHERS = Released.ROOT.resolveSibling("shared").resolve("released");
   private static final String ENDING = ".tar.xz";
-
-  /** They say how the archives were made, and nothing in these depends on them. */
-  private static final Set<String> DESCRIPTIVE = Set.of("release", "s3Port");
 
   @TempDir private Path directory;
 
@@ -101,7 +99,7 @@ class OthersDirectoriesTest {
   void nothingThatIsExpectedGoesUnchecked(Path release) throws IOException {
     Expected expected = new Expected(release);
     if (expected.namesMoments()) {
-      checkKeys(expected);
+      ExpectedKeys.check(expected);
       return;
     }
     Set<String> opened = new TreeSet<>();
@@ -111,18 +109,6 @@ class OthersDirectoriesTest {
     expected.moments().forEach(moment -> opened.add(moment.getString("collections")));
 
     assertThat(expected.inventories()).isEqualTo(opened);
-  }
-
-  private static void checkKeys(Expected expected) {
-    Set<String> known = new TreeSet<>(Set.of("ports", "users", "refused"));
-    Stream.of(
-            DESCRIPTIVE, ExpectedMoments.CHECKED, ExpectedRecords.CHECKED, ExpectedBackups.CHECKED)
-        .forEach(known::addAll);
-    assertThat(expected.keys()).isEqualTo(known);
-
-    Set<String> opened = new TreeSet<>(Set.of(ExpectedMoments.KILLED));
-    expected.list("restores").forEach(restore -> opened.add(Expected.text(restore, "moment")));
-    assertThat(expected.document("moments").keySet()).isEqualTo(opened);
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
@@ -193,19 +179,26 @@ class OthersDirectoriesTest {
       set.awaitEqual();
       records.check(set);
       set.all().forEach(member -> moments.check(member, ExpectedMoments.KILLED));
+      set.all().forEach(member -> moments.checkGraphs(member, ExpectedMoments.KILLED));
     }
+    records.lineage(directory).forEach(file -> assertThat(file).exists());
     ExpectedRecords.checkMended(intact);
-    options = List.of("--replSet", "fixture", "--auth", "--keyFile", keyFile().toString());
+    options = new ArrayList<>(moments.options());
+    options.addAll(List.of("--replSet", "fixture", "--auth", "--keyFile", keyFile().toString()));
     try (RunningDirectories set =
         RunningDirectories.start(ports(expected), options, expected.root())) {
       set.awaitEqual();
       moments.check(set.primary(), ExpectedMoments.KILLED);
+      set.all().forEach(member -> moments.checkScripts(member, ExpectedMoments.KILLED));
       expected.checkUsers(set);
       expected.checkRefused(set.primary());
       moments.writeLater(set.primary(), false);
       set.awaitEqual();
       set.all().forEach(member -> moments.checkLater(member, ExpectedMoments.KILLED));
       assertThat(set.compare()).containsEntry("differences", 0);
+      for (Path file : records.lineage(directory)) {
+        TestCluster.await("the comparison to confirm a copy", () -> !Files.exists(file));
+      }
       set.kill();
     }
   }
@@ -263,9 +256,11 @@ class OthersDirectoriesTest {
   void backupsWithKeysAndInBucketsRestoreEachOfTheirMoments(Path archive) throws Exception {
     try (ExpectedBackups backups = new ExpectedBackups(unpack(archive), directory)) {
       backups.checkListings();
+      backups.checkSpans();
       backups.checkRefusedKeys();
       backups.checkDrill();
       backups.checkRestores();
+      backups.checkPruning();
     }
   }
 }
