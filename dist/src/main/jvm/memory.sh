@@ -98,7 +98,7 @@ with_memory() {
     [[ -z ${BASH_REMATCH[2]} ]] || total=$((memory * total / 100))
     # the same percentage has to serve on any machine
     ((total < min_memory)) && total=$min_memory
-    flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total")
+    flags+=("-Dtapdb.memory.wanted=$wanted_memory" "-Dtapdb.memory.totalMB=$total" "-Dtapdb.memory.machineMB=$memory")
     divide_memory "$total"
   else
     total=$((memory / 4 > min_default_memory ? memory / 4 : memory < min_default_memory ? memory : min_default_memory))

@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class StartCommand implements Callable<Integer> {
   private static final int LOG_WITHOUT_EFFECT = 7310072;
+  private static final int LOG_TOO_MUCH_MEMORY = 7310719;
   private static final double MAX_RETENTION_HOURS = 1e6;
 
   @Spec private CommandSpec spec;
@@ -175,6 +176,7 @@ final class StartCommand implements Callable<Integer> {
       }
       signal.setLog(log);
       warnOf(file, log);
+      warnOf(MemoryPlan.ofProcess(), log);
       OwnNames.await(options, log);
       http.check(options);
       NodeProcess process =
@@ -216,6 +218,22 @@ final class StartCommand implements Callable<Integer> {
     if (file.withoutEffect().contains("--fork")) {
       // a script would wait for the end of this command, and the log is in a file
       System.err.println("tapdb: --fork has no effect; the node runs in the foreground");
+    }
+  }
+
+  /** Also on standard error, which is seen even if the log goes to a file. */
+  private static void warnOf(MemoryPlan plan, ServerLog log) {
+    if (plan.exceedsMachine()) {
+      String text =
+          "--memoryMB is more than the machine or container has; the system may end the node";
+      log.warn(
+          NodeLog.Component.CONTROL,
+          LOG_TOO_MUCH_MEMORY,
+          text,
+          new DocWriter()
+              .put("memoryMB", plan.totalMegabytes())
+              .put("machineMB", plan.machineMegabytes()));
+      System.err.println("tapdb: WARNING: " + text + " beyond " + plan.machineMegabytes() + " MiB");
     }
   }
 

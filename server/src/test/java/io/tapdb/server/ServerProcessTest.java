@@ -3,6 +3,7 @@ package io.tapdb.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.bson.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,28 @@ class ServerProcessTest {
       assertThat(Files.readString(log)).contains("Shut down");
     }
     checkDataAreThere(data);
+  }
+
+  @Test
+  void moreMemoryThanTheMachineHasIsAStartupWarning() throws Exception {
+    List<String> flags =
+        List.of(
+            "-Xmx128m",
+            "-Dtapdb.memory.wanted=64000",
+            "-Dtapdb.memory.totalMB=64000",
+            "-Dtapdb.memory.cacheMB=32",
+            "-Dtapdb.memory.machineMB=23000");
+    List<String> options = List.of("--dbpath=" + directory, "--port=0", "--memoryMB=64000");
+    try (ServerProcess node = ServerProcess.launch(flags, options)) {
+      node.awaitReady();
+      try (RawClient client = node.client()) {
+        assertThat(client.run("admin", Json.parse("{getLog: 'startupWarnings'}")).toString())
+            .contains("--memoryMB is more than the machine", "64000", "23000");
+      }
+      node.terminate();
+      assertThat(node.exitCode()).isZero();
+      assertThat(node.err()).singleElement().asString().contains("WARNING", "beyond 23000 MiB");
+    }
   }
 
   @Test

@@ -13,15 +13,23 @@ import java.util.regex.Pattern;
  * @param wanted the value as the launcher found it; null if it found none
  * @param totalMegabytes memory of the whole process, or 0 if none was wanted
  * @param cacheMegabytes the part for the cache or the memory engine's data, or 0
+ * @param machineMegabytes what the machine has or its control groups allow, or 0 if none was wanted
  */
-public record MemoryPlan(String wanted, long totalMegabytes, long cacheMegabytes) {
+public record MemoryPlan(
+    String wanted, long totalMegabytes, long cacheMegabytes, long machineMegabytes) {
   private static final Pattern VALUE = Pattern.compile("[1-9][0-9]{0,7}|([1-9][0-9]?|100)%");
 
   public static MemoryPlan ofProcess() {
     return new MemoryPlan(
         System.getProperty("tapdb.memory.wanted"),
         Long.getLong("tapdb.memory.totalMB", 0),
-        Long.getLong("tapdb.memory.cacheMB", 0));
+        Long.getLong("tapdb.memory.cacheMB", 0),
+        Long.getLong("tapdb.memory.machineMB", 0));
+  }
+
+  /** Whether the system would have to swap, or to end the node, before that has all its memory. */
+  public boolean exceedsMachine() {
+    return machineMegabytes > 0 && totalMegabytes > machineMegabytes;
   }
 
   /**

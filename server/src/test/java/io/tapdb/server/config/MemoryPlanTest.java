@@ -157,9 +157,17 @@ class MemoryPlanTest {
   }
 
   @Test
+  void theNodeLearnsWhetherItHasMoreThanTheMachine() throws Exception {
+    assertThat(run(FLAGS, "--memoryMB", "64000")).contains("totalMB=64000", "machineMB=8000");
+    assertThat(new MemoryPlan("8001", 8001, 300, 8000).exceedsMachine()).isTrue();
+    assertThat(new MemoryPlan("100%", 8000, 300, 8000).exceedsMachine()).isFalse();
+    assertThat(new MemoryPlan(null, 0, 300, 0).exceedsMachine()).isFalse();
+  }
+
+  @Test
   void theNodeObjectsToWhatTheLauncherMisread() {
-    MemoryPlan none = new MemoryPlan(null, 0, 0);
-    MemoryPlan some = new MemoryPlan("2048", 2048, 300);
+    MemoryPlan none = new MemoryPlan(null, 0, 0, 0);
+    MemoryPlan some = new MemoryPlan("2048", 2048, 300, 8000);
 
     assertThat(none.objection(null)).isEmpty();
     assertThat(some.objection("2048")).isEmpty();
