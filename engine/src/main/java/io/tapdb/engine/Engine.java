@@ -154,6 +154,11 @@ public final class Engine implements AutoCloseable {
       }
 
       @Override
+      public long freeBytes() {
+        return 0;
+      }
+
+      @Override
       public void close() {}
     };
   }

@@ -204,6 +204,11 @@ public final class EngineMaintenance {
     return replicated.store().versions();
   }
 
+  /** What the flushed versions take that only open snapshots keep. */
+  public Footprint pinnedVersions() {
+    return replicated.store().pinnedVersions().plus(local.store().pinnedVersions());
+  }
+
   /** What collections in memory and the keys of the memory engine take of the heap. */
   public Footprint tablesOnHeap() {
     return replicated.store().tablesOnHeap();

@@ -92,6 +92,7 @@ public final class TestEngine {
   public SearchIndexes.Setup search = SearchIndexes.Setup.none();
 
   public final HeapStableStore base = new HeapStableStore();
+  public final HeapSpillStore scratch = new HeapSpillStore();
   public final List<Logged> log = new ArrayList<>();
   public final HeapStableStore localBase = new HeapStableStore();
   private volatile LongFunction<Journal.Room> room = bytes -> Journal.Room.YES;
@@ -198,7 +199,7 @@ public final class TestEngine {
               new EngineSettings(store, TRANSACTIONS, catalog, accounts),
               new EnginePorts(
                   base,
-                  new HeapSpillStore(),
+                  scratch,
                   cache,
                   localBase,
                   HeapSpill::new,

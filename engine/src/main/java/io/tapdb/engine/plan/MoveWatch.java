@@ -12,8 +12,8 @@ import io.tapdb.engine.store.Snapshot;
  */
 final class MoveWatch {
   /**
-   * A context that stays opens its snapshot anew after it has kept it so often. The history counts
-   * the memory of an old state and may spill it, which frees nothing while a context has it open.
+   * A context that stays opens its snapshot anew after it has kept it so often. A state of the
+   * history has one layer, so that lets go of the others which were unflushed at its time.
    */
   private static final int MAX_KEPT = 512;
 

@@ -218,7 +218,7 @@ public class ScanContext implements AutoCloseable {
     if (++rows == alarmAt) {
       alarm.run();
     }
-    if (rows % CHECK_EVERY == 0) {
+    if (rows % CHECK_EVERY == 0 || isExpired()) {
       secure();
       operation.checkForInterrupt();
       if (!pinned
@@ -228,7 +228,16 @@ public class ScanContext implements AutoCloseable {
           && !view.snapshot().isMemoryOnly()) {
         attach();
       }
+      if (isExpired()) {
+        throw new TapdbException(
+            ErrorCode.SNAPSHOT_TOO_OLD,
+            "the node has no disk space left for the old versions that this query reads");
+      }
     }
+  }
+
+  private boolean isExpired() {
+    return view != null && view.snapshot().isExpired() && rows >= keptUntil;
   }
 
   /** The document of a record, or null. */

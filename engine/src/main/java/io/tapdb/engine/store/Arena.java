@@ -3,7 +3,6 @@ package io.tapdb.engine.store;
 
 import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.invariant.Invariant;
-import io.tapdb.invariant.InvariantViolation;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -17,6 +16,10 @@ import java.util.Arrays;
  *
  * <p>A writer fills what it has allocated, and then stores its address with {@link #setRelease}. A
  * reader gets the address with {@link #getAcquire}.
+ *
+ * <p>An arena can be {@linkplain #evict evicted} under its readers, which take no lock. A reader
+ * may then get a few words of another arena before its next access throws {@link Evicted}. So it
+ * has to discard its result, or an index out of bounds, if {@link #isEvicted} holds afterwards.
  */
 final class Arena {
   /** The address of nothing. */
@@ -33,12 +36,23 @@ final class Arena {
   /** The chunks in the order of their addresses. The first place is empty, for {@link #NONE}. */
   private record Table(ByteBuffer[] slabs, int[] chunks) {}
 
+  /** Ends a read of an arena that has been evicted. */
+  static final class Evicted extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private Evicted() {
+      super("the arena has been evicted", null, false, false);
+    }
+  }
+
   private final ChunkPool pool;
 
-  /** Null after the release. */
+  /** Null after the eviction or the release. */
   private volatile Table table = new Table(new ByteBuffer[FIRST_CHUNKS], new int[FIRST_CHUNKS]);
 
   private volatile int length = 1;
+  private volatile boolean evicted;
+  private volatile boolean released;
 
   /** The words that {@link #allocate} has left. */
   private int next;
@@ -111,23 +125,47 @@ final class Arena {
     return first * CHUNK_WORDS;
   }
 
-  /** Gives all chunks back. */
+  /** Gives all chunks back, after the last reader. */
   synchronized void release() {
+    if (evicted && !released) {
+      pool.endEviction();
+    } else {
+      pool.giveBack(removeChunks());
+    }
+    released = true;
+  }
+
+  /** Gives all chunks back while there are readers, but no writers. It has still to be released. */
+  synchronized void evict() {
+    evicted = true;
+    pool.evict(removeChunks());
+  }
+
+  private int[] removeChunks() {
     int[] chunks = Arrays.copyOfRange(table().chunks, 1, length);
     table = null;
-    pool.giveBack(chunks);
+    return chunks;
+  }
+
+  /** If not, everything that this thread has read so far was of this arena. */
+  boolean isEvicted() {
+    VarHandle.acquireFence();
+    return evicted;
   }
 
   private Table table() {
     Table now = table;
     if (now == null) {
-      throw released();
+      throw gone();
     }
     return now;
   }
 
-  private InvariantViolation released() {
-    return NO_USE_AFTER_RELEASE.violated("an access to a released arena of %d bytes", bytes());
+  private Evicted gone() {
+    if (released || !evicted) {
+      throw NO_USE_AFTER_RELEASE.violated("an access to a released arena of %d bytes", bytes());
+    }
+    return new Evicted();
   }
 
   /** The buffer that contains a word. */
@@ -175,6 +213,10 @@ final class Arena {
 
   /** A copy of so many bytes. */
   byte[] read(int address, int count) {
+    // the count may be a word of another arena
+    if (isEvicted()) {
+      throw gone();
+    }
     Preemption.beforeCopying(count);
     byte[] bytes = new byte[count];
     for (int done = 0, part; done < count; done += part) {

@@ -44,6 +44,9 @@ public final class ChunkPool {
   /** Whether slabs come from the heap until one is freed: each failure costs a full collection. */
   private boolean exhausted;
 
+  /** How many evicted arenas still have readers, which may look into any slab. */
+  private int evicted;
+
   private long trimmedMillis;
   private volatile long bytes;
   private volatile long offHeapBytes;
@@ -124,6 +127,16 @@ public final class ChunkPool {
     }
   }
 
+  /** Takes back chunks that may still be read, and frees no slab until {@link #endEviction}. */
+  synchronized void evict(int[] chunks) {
+    giveBack(chunks);
+    evicted++;
+  }
+
+  synchronized void endEviction() {
+    evicted--;
+  }
+
   /** Frees the idle slabs, outside the lock, for which the commit lane would wait. */
   void trim(long nowMillis) {
     for (ByteBuffer slab : removeIdle(nowMillis)) {
@@ -135,7 +148,7 @@ public final class ChunkPool {
 
   private synchronized List<ByteBuffer> removeIdle(long nowMillis) {
     List<ByteBuffer> idle = new ArrayList<>();
-    if (Math.abs(nowMillis - trimmedMillis) >= IDLE_MILLIS) {
+    if (evicted == 0 && Math.abs(nowMillis - trimmedMillis) >= IDLE_MILLIS) {
       trimmedMillis = nowMillis;
       taken.stream().forEach(chunk -> recent.set(chunk / chunksPerSlab));
       for (int slab = 0; slab < slabs.size(); slab++) {

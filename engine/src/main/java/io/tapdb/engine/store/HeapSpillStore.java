@@ -8,6 +8,7 @@ import java.util.Deque;
 /** A spill store on the heap, for simulations and tests; it saves no memory. */
 public final class HeapSpillStore implements SpillStore {
   private int open;
+  private volatile boolean full;
 
   /** The position of a version; spilled versions must come in this order. */
   private record Place(int table, byte[] key, long timestamp) implements Comparable<Place> {
@@ -29,6 +30,16 @@ public final class HeapSpillStore implements SpillStore {
   /** How many layers have been spilled and not closed. */
   public synchronized int open() {
     return open;
+  }
+
+  /** Sets whether it reports that it has no room left. */
+  public void full(boolean isFull) {
+    full = isFull;
+  }
+
+  @Override
+  public long freeBytes() {
+    return full ? 0 : Long.MAX_VALUE;
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.tapdb.engine.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * States that a flush has superseded, kept for reads at earlier timestamps. Each consists of the
@@ -110,6 +112,10 @@ final class History {
     return dropped;
   }
 
+  Set<Layer> layers() {
+    return oldestFirst.stream().map(Past::layer).collect(Collectors.toSet());
+  }
+
   private long bytesOnDisk() {
     return oldestFirst.stream().mapToLong(past -> past.layer().diskBytes()).sum();
   }
@@ -141,14 +147,11 @@ final class History {
   /** Replaces the layer in memory by the spilled one. */
   void spilled(Past past, SpilledLayer layer) {
     int place = oldestFirst.indexOf(past);
-    if (place < 0) {
-      // dropped meanwhile, so no view will use the layer
-      layer.retain();
-      layer.release();
-      return;
+    // it may have been dropped meanwhile
+    if (place >= 0) {
+      oldestFirst.set(place, new Past(past.view().withOnly(layer), past.retiredMillis()));
+      past.view().release();
     }
-    oldestFirst.set(place, new Past(past.view().withOnly(layer), past.retiredMillis()));
-    past.view().release();
   }
 
   /** The first timestamp of the oldest state; the given one if there is none. */

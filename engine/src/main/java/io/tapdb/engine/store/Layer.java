@@ -65,4 +65,9 @@ interface Layer {
 
   /** Called when a view that used this layer has been released. */
   default void release() {}
+
+  /** Whether the last view that used this layer has been released. */
+  default boolean isReleased() {
+    return false;
+  }
 }

@@ -3,6 +3,7 @@ package io.tapdb.engine.store;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.invariant.Invariant;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,7 +19,8 @@ import java.util.Set;
  *
  * <p>Keys, values and the means to find them are in an {@link Arena}, so the collector sees a few
  * objects for each table and none for an entry. The arena is released with the last {@link View}
- * that has this layer.
+ * that has this layer, or evicted when the memtable is spilled. Its readers then go on in the
+ * {@link SpilledLayer}, even in the middle of a read.
  */
 final class Memtable implements Layer {
   private static final Invariant SEALED_IS_IMMUTABLE =
@@ -51,7 +53,9 @@ final class Memtable implements Layer {
   private volatile long lastTimestamp;
   private volatile long estimate;
   private volatile boolean hasPatches;
-  private volatile boolean spilled;
+
+  /** Null until it is spilled. */
+  private volatile SpilledLayer spilled;
 
   /** The blob of the last record, which the two tables of a time series collection share. */
   private int lastRecord;
@@ -72,12 +76,34 @@ final class Memtable implements Layer {
     sealed = true;
   }
 
-  /** Notes that a {@link SpilledLayer} has taken its place in the current view. */
-  void noteSpilled() {
-    spilled = true;
+  /**
+   * Writes a sealed memtable to disk, and frees its arena whoever reads it.
+   *
+   * @return lives as long as this memtable, to which the caller has a reference
+   */
+  SpilledLayer spill(SpillStore scratch) throws IOException {
+    // this merges all runs of index builds, so that no reader writes to the arena any more
+    SpilledLayer copy = SpilledLayer.of(this, scratch);
+    copy.retain();
+    spilled = copy;
+    arena.evict();
+    return copy;
   }
 
-  boolean isSpilled() {
+  /** Whether what this thread has read of the arena is valid; if not, it has to read again. */
+  boolean wasIntact() {
+    return !arena.isEvicted();
+  }
+
+  /** Throws what a read of the arena has thrown, unless the eviction explains it. */
+  void excuse(RuntimeException failure) {
+    if (wasIntact()) {
+      throw failure;
+    }
+  }
+
+  /** The layer to read once the arena is not {@linkplain #wasIntact intact}. */
+  SpilledLayer onDisk() {
     return spilled;
   }
 
@@ -197,15 +223,16 @@ final class Memtable implements Layer {
     return section != null && section.hasNewer(prefix, timestamp);
   }
 
-  /**
-   * Like {@link #hasNewer}, for a caller that holds no view; true if the arena has been released.
-   */
+  /** Like {@link #hasNewer}, for a caller that holds no view; true if the arena is gone. */
   boolean mayHaveNewer(int table, byte[] prefix, long timestamp) {
-    if (!references.tryRetain()) {
+    if (!tryRetain()) {
       return true;
     }
     try {
-      return hasNewer(table, prefix, timestamp);
+      return hasNewer(table, prefix, timestamp) || !wasIntact();
+    } catch (Arena.Evicted | IndexOutOfBoundsException failure) {
+      excuse(failure);
+      return true;
     } finally {
       release();
     }
@@ -220,7 +247,18 @@ final class Memtable implements Layer {
   @Override
   public Version find(int table, byte[] key, long readTimestamp) {
     Section section = sections.get(table);
-    return section == null ? null : section.find(key, readTimestamp);
+    if (section == null) {
+      return null;
+    }
+    try {
+      Version found = wasIntact() ? section.find(key, readTimestamp) : null;
+      if (wasIntact()) {
+        return found;
+      }
+    } catch (Arena.Evicted | IndexOutOfBoundsException failure) {
+      excuse(failure);
+    }
+    return spilled.find(table, key, readTimestamp);
   }
 
   @Override
@@ -230,21 +268,53 @@ final class Memtable implements Layer {
 
   @Override
   public Version peekRecord(int table, long recordId, long readTimestamp, int length) {
-    return sections.get(table) instanceof TreeSection records
-        ? records.peek(Tables.recordKey(recordId), readTimestamp, length)
-        : null;
+    if (!(sections.get(table) instanceof TreeSection records)) {
+      return null;
+    }
+    byte[] key = Tables.recordKey(recordId);
+    try {
+      Version found = wasIntact() ? records.peek(key, readTimestamp, length) : null;
+      if (wasIntact()) {
+        return found;
+      }
+    } catch (Arena.Evicted | IndexOutOfBoundsException failure) {
+      excuse(failure);
+    }
+    return spilled.find(table, key, readTimestamp);
   }
 
   @Override
   public EntryCursor cursor(int table, KeyRange range, boolean reverse, long readTimestamp) {
     Section section = sections.get(table);
-    return section == null ? null : section.cursor(range, reverse, readTimestamp);
+    if (section == null) {
+      return null;
+    }
+    try {
+      EntryCursor opened = wasIntact() ? section.cursor(range, reverse, readTimestamp) : null;
+      if (wasIntact()) {
+        return new MemtableCursor(this, opened, table, range, reverse, readTimestamp);
+      }
+    } catch (Arena.Evicted | IndexOutOfBoundsException failure) {
+      excuse(failure);
+    }
+    return spilled.cursor(table, range, reverse, readTimestamp);
   }
 
   @Override
   public boolean opensAtOnce(int table) {
     Section section = sections.get(table);
-    return section == null || (section instanceof TreeSection keys && !keys.isFilled());
+    return section == null
+        || (isInMemory() && section instanceof TreeSection keys && !keys.isFilled());
+  }
+
+  @Override
+  public boolean isInMemory() {
+    return spilled == null;
+  }
+
+  @Override
+  public boolean mayHave(int table, byte[] key) {
+    return isInMemory() || spilled.mayHave(table, key);
   }
 
   @Override
@@ -273,10 +343,23 @@ final class Memtable implements Layer {
     references.retain();
   }
 
+  /** Adds a reference; false if the last one was already released. */
+  boolean tryRetain() {
+    return references.tryRetain();
+  }
+
   @Override
   public void release() {
     if (references.release()) {
       arena.release();
+      if (spilled != null) {
+        spilled.release();
+      }
     }
+  }
+
+  @Override
+  public boolean isReleased() {
+    return references.isFreed();
   }
 }

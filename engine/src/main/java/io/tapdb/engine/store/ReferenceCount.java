@@ -46,6 +46,11 @@ final class ReferenceCount {
     return left == 0;
   }
 
+  /** Whether the last reference has been released. */
+  boolean isFreed() {
+    return freed;
+  }
+
   int get() {
     return count;
   }

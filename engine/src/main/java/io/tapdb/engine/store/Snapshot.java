@@ -9,8 +9,9 @@ import java.util.List;
 /**
  * The whole store as it was at one timestamp; the basis of every read and every plan.
  *
- * <p>Used by one thread at a time and closed exactly once. It holds memory while it is open, so a
- * long scan that does not need one consistent state opens a new one from time to time.
+ * <p>Used by one thread at a time and closed exactly once. It holds memory or disk space while it
+ * is open ({@link PinnedLayers}), so a long scan that does not need one consistent state opens a
+ * new one from time to time.
  */
 public final class Snapshot implements AutoCloseable {
   private static final int FEW_RECORDS = 1000;
@@ -102,9 +103,14 @@ public final class Snapshot implements AutoCloseable {
     return view.base();
   }
 
-  /** Whether this snapshot holds memory that a new one would not. */
+  /** Whether this snapshot holds memory or disk space that a new one would not. */
   public boolean isOutdated() {
     return store.currentState() != view.state() || view.hasSpilledMemtable();
+  }
+
+  /** Whether the store has no room left for what this snapshot holds. It can still be read. */
+  public boolean isExpired() {
+    return store.maintenance().pinned().hasExpired(view);
   }
 
   /** Whether so much has been read that it may have taken long. */

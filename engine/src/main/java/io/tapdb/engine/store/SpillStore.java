@@ -4,8 +4,8 @@ package io.tapdb.engine.store;
 import java.io.IOException;
 
 /**
- * Disk space for layers that may not be flushed yet and are too large for the heap. Its content is
- * discarded at a restart and rebuilt from the log.
+ * Disk space for layers that do not fit into memory: those that may not be flushed yet, and flushed
+ * ones that are still read. Its content is discarded at a restart and rebuilt from the log.
  */
 public interface SpillStore extends AutoCloseable {
   /**
@@ -50,6 +50,11 @@ public interface SpillStore extends AutoCloseable {
    * that are rebuilt at a restart and do not fit into memory: they fitted on the disk before.
    */
   default void useReserve(boolean allowed) {}
+
+  /** How much more it could take. */
+  default long freeBytes() {
+    return Long.MAX_VALUE;
+  }
 
   /** What it takes outside the heap. */
   default Footprint offHeap() {

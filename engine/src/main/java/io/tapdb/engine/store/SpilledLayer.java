@@ -9,12 +9,14 @@ final class SpilledLayer implements Layer {
   private static final long HEAP_BYTES = 1024;
 
   private final SpillStore.Spilled spilled;
-  private final KeyBloomFilter filter;
   private final Set<Integer> tables;
   private final long startTimestamp;
   private final long lastTimestamp;
   private final long diskBytes;
   private final ReferenceCount references = new ReferenceCount();
+
+  /** Null once it is dropped. */
+  private volatile KeyBloomFilter filter;
 
   /** Writes a sealed memtable to disk. */
   static SpilledLayer of(Memtable memtable, SpillStore scratch) throws IOException {
@@ -31,9 +33,15 @@ final class SpilledLayer implements Layer {
     this.diskBytes = memtable.heapBytes();
   }
 
+  /** Frees the filter, at the price of a search on disk for every key of its tables. */
+  void dropFilter() {
+    filter = null;
+  }
+
   @Override
   public boolean mayHave(int table, byte[] key) {
-    return tables.contains(table) && filter.mayHave(table, key);
+    KeyBloomFilter keys = filter;
+    return tables.contains(table) && (keys == null || keys.mayHave(table, key));
   }
 
   @Override
@@ -68,7 +76,8 @@ final class SpilledLayer implements Layer {
 
   @Override
   public long heapBytes() {
-    return HEAP_BYTES + filter.heapBytes();
+    KeyBloomFilter keys = filter;
+    return HEAP_BYTES + (keys == null ? 0 : keys.heapBytes());
   }
 
   @Override
@@ -91,5 +100,10 @@ final class SpilledLayer implements Layer {
     if (references.release()) {
       spilled.close();
     }
+  }
+
+  @Override
+  public boolean isReleased() {
+    return references.isFreed();
   }
 }

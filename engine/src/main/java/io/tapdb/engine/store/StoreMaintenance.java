@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * Frees the memory of a {@link VersionStore}: flushes sealed layers that are stable, spills those
- * that have to wait, trims the history, and empties dropped tables.
+ * that have to wait or that snapshots keep, trims the history, and empties dropped tables.
  *
  * <p><b>Threads.</b> One thread at a time calls {@link #maintain}. The sealed layers and the
  * history are guarded by the store's lock, which is not held while a layer is written.
@@ -45,6 +46,7 @@ public final class StoreMaintenance {
   private final SpillStore spillStore;
   private final SealedLayers sealed;
   private final History history;
+  private final PinnedLayers pinned;
   private final Counters counters;
   private final long spillBytes;
   private final DroppedTables droppedTables = new DroppedTables();
@@ -61,15 +63,20 @@ public final class StoreMaintenance {
       SealedLayers sealed,
       History history,
       Counters counters,
-      long spillBytes) {
+      StoreSettings settings) {
     this.store = store;
     this.stableStore = stableStore;
     this.spillStore = spillStore;
     this.sealed = sealed;
     this.history = history;
     this.counters = counters;
-    this.spillBytes = spillBytes;
+    this.spillBytes = settings.spillBytes();
+    this.pinned = new PinnedLayers(settings, history);
     this.stable = new AtomicReference<>(store.published());
+  }
+
+  PinnedLayers pinned() {
+    return pinned;
   }
 
   DroppedTables droppedTables() {
@@ -211,10 +218,10 @@ public final class StoreMaintenance {
       }
     }
     if (crowding != null) {
-      SpilledLayer spilled = spillAndRelease(crowding.layer());
-      synchronized (store) {
-        history.spilled(crowding, spilled);
-      }
+      spillAndRelease((Memtable) crowding.layer(), spilled -> history.spilled(crowding, spilled));
+      return true;
+    }
+    if (spillPinned()) {
       return true;
     }
     if (keepsStore) {
@@ -236,9 +243,37 @@ public final class StoreMaintenance {
     return spillOne();
   }
 
-  private SpilledLayer spillAndRelease(Layer memtable) throws IOException {
+  /** Comes before a flush, so that writes wait rather than let pinned memtables pile up. */
+  private boolean spillPinned() throws IOException {
+    synchronized (store) {
+      if (pinned.isSettled()) {
+        return false;
+      }
+    }
+    long freeBytes = spillStore.freeBytes();
+    Memtable oldest;
+    synchronized (store) {
+      oldest = pinned.review(freeBytes);
+      if (oldest == null && pinned.isOverfull()) {
+        throw new DiskFullException("there is no room to spill the versions that snapshots keep");
+      }
+    }
+    // its last reader may have ended meanwhile
+    if (oldest != null && oldest.tryRetain()) {
+      spillAndRelease(oldest, spilled -> {});
+    }
+    return oldest != null;
+  }
+
+  /** Spills a memtable, and has its owner take the new layer under the lock. */
+  private void spillAndRelease(Memtable memtable, Consumer<SpilledLayer> replace)
+      throws IOException {
     try {
-      return SpilledLayer.of((Memtable) memtable, spillStore);
+      SpilledLayer spilled = memtable.spill(spillStore);
+      synchronized (store) {
+        replace.accept(spilled);
+        pinned.spilled(memtable);
+      }
     } finally {
       memtable.release();
     }
@@ -262,7 +297,7 @@ public final class StoreMaintenance {
       // history keeps deleted data on disk, so it is dropped when the stable store has no room
       dropped =
           store.room().inStableStore()
-              ? history.trim(nowMillis, store.unflushedBytes())
+              ? history.trim(nowMillis, store.unflushedBytes() + pinned.memtableBytes())
               : history.clear();
     }
     dropped.forEach(View::release);
@@ -284,6 +319,7 @@ public final class StoreMaintenance {
       sealed.removeOldest();
       View before = store.viewAfterFlush(oldest.last());
       history.add(before.withOnly(oldest.layer()), nowMillis);
+      pinned.add(oldest.layer());
       before.release();
     }
     trimHistory(nowMillis);
@@ -307,14 +343,14 @@ public final class StoreMaintenance {
       if (candidate == null || sealed.heapBytes() <= spillBytes) {
         return false;
       }
+      candidate.layer().retain();
     }
-    Memtable memtable = (Memtable) candidate.layer();
-    SpilledLayer spilled = SpilledLayer.of(memtable, spillStore);
-    synchronized (store) {
-      sealed.replace(candidate, candidate.with(spilled));
-      store.renewView();
-    }
-    memtable.noteSpilled();
+    spillAndRelease(
+        (Memtable) candidate.layer(),
+        spilled -> {
+          sealed.replace(candidate, candidate.with(spilled));
+          store.renewView();
+        });
     return true;
   }
 }

@@ -5,7 +5,8 @@ package io.tapdb.engine.store;
  * The budgets of the versions in memory.
  *
  * @param memtableBytes a memtable of this size is sealed
- * @param spillBytes sealed memtables that may not be flushed yet are spilled beyond this size
+ * @param spillBytes sealed memtables that may not be flushed yet are spilled beyond this size, and
+ *     so are flushed ones that only snapshots keep
  * @param maxUnflushedBytes when memtables exceed this size, writes have to wait
  * @param historyBytes memory budget of all versions, including unflushed ones, beyond which those
  *     kept only for snapshot reads are removed from memory

@@ -76,7 +76,7 @@ public final class VersionStore implements AutoCloseable {
     this.active = new Memtable(flushed.timestamp(), pool);
     this.view = new View(List.of(active), shareStableStore(flushed), views);
     this.maintenance =
-        new StoreMaintenance(this, base, scratch, sealed, history, counters, settings.spillBytes());
+        new StoreMaintenance(this, base, scratch, sealed, history, counters, settings);
     try (Snapshot stored = open()) {
       counters.loadAll(stored, maintenance.droppedTables());
     }
@@ -439,6 +439,11 @@ public final class VersionStore implements AutoCloseable {
     return new Footprint(
         unflushedBytes() + history.heapBytes(),
         Math.max(settings.maxUnflushedBytes(), settings.historyBytes()));
+  }
+
+  /** What the flushed versions take that only open snapshots keep. */
+  public synchronized Footprint pinnedVersions() {
+    return maintenance.pinned().footprint();
   }
 
   /** What flushed tables take of the heap. */

@@ -106,10 +106,10 @@ final class View {
     return newestFirst;
   }
 
-  /** Whether it keeps a memtable that newer views read from the spill store. */
+  /** Whether it has a memtable in whose place newer views have a {@link SpilledLayer}. */
   boolean hasSpilledMemtable() {
     for (Layer layer : newestFirst) {
-      if (layer instanceof Memtable memtable && memtable.isSpilled()) {
+      if (layer instanceof Memtable && !layer.isInMemory()) {
         return true;
       }
     }

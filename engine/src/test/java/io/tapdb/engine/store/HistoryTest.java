@@ -263,10 +263,12 @@ class HistoryTest {
     history.noteSnapshotRead(0);
     add(view(10, memtable), 0);
     History.Past oldest = history.nextToSpill(0);
-    SpilledLayer spilled = SpilledLayer.of(memtable, scratch);
+    memtable.retain();
+    SpilledLayer spilled = memtable.spill(scratch);
     history.clear().forEach(View::release);
     assertThat(history.clear()).isEmpty();
     history.spilled(oldest, spilled);
+    memtable.release();
     assertThat(scratch.open()).isZero();
     assertThat(history.find(10)).isNull();
     assertThat(closed).containsExactly(10L);

@@ -8,6 +8,8 @@ import io.tapdb.engine.Interleavings;
 import io.tapdb.engine.Interleavings.Scenario;
 import io.tapdb.testkit.Mutant;
 import io.tapdb.testkit.Soak;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +30,9 @@ class MemtableInterleavingTest {
     RootSplits.class,
     LeafSplits.class,
     RunIsStacked.class,
-    FilledRunsMerge.class
+    FilledRunsMerge.class,
+    SpillUnderLookup.class,
+    SpillUnderScan.class
   };
 
   @Test
@@ -49,6 +53,18 @@ class MemtableInterleavingTest {
     Mutant mutant = Mutant.of(KeyTable.class, "Slots grown = new", "Slots grown = slots = new");
     assertThatThrownBy(() -> Interleavings.check(mutant, classes, SCHEDULES, RecordMapGrows.class))
         .hasMessageContaining("AssertionError: a point read is wrong");
+  }
+
+  @Test
+  @Tag("full")
+  void aResultThatIsNotValidatedAfterTheReadIsFound(@TempDir Path classes) {
+    Mutant mutant =
+        Mutant.of(
+            MemtableCursor.class,
+            "byte[] value = inMemory.value();",
+            "byte[] value = inMemory.value(); if (table > 0) return value;");
+    assertThatThrownBy(() -> Interleavings.check(mutant, classes, SCHEDULES, SpillUnderScan.class))
+        .hasMessageContaining("AssertionError: a cursor has a wrong value");
   }
 
   /**
@@ -197,6 +213,71 @@ class MemtableInterleavingTest {
     @Override
     public void verify() {
       List.of(1, 2, 3).forEach(this::find);
+    }
+  }
+
+  /** A memtable is spilled and its chunk is overwritten, while it is read. */
+  abstract static class SpillUnderReader implements Scenario {
+    final ChunkPool pool = new ChunkPool(false);
+    final Memtable memtable = new Memtable(0, pool);
+
+    SpillUnderReader() {
+      memtable.retain();
+      memtable.put(RECORDS, Tables.recordKey(1), 1, new byte[] {1});
+      memtable.put(RECORDS, Tables.recordKey(2), 1, new byte[] {2});
+    }
+
+    abstract void read();
+
+    /** One step for the model checker, which has to find the right step of the reader for it. */
+    final void spillAndReuse() {
+      try {
+        memtable.spill(new HeapSpillStore());
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+      new Arena(pool).allocateZeroed(Arena.CHUNK_WORDS);
+    }
+
+    @Override
+    public List<Runnable> threads() {
+      return List.of(this::read, this::spillAndReuse);
+    }
+
+    @Override
+    public Map<Class<?>, List<String>> unobserved() {
+      return Map.of(
+          SpillUnderReader.class,
+          List.of("spillAndReuse"),
+          SpilledLayer.class,
+          List.of(),
+          Tables.class,
+          List.of(),
+          KeyHash.class,
+          List.of(),
+          Blobs.class,
+          List.of("head", "compare"));
+    }
+  }
+
+  static final class SpillUnderLookup extends SpillUnderReader {
+    @Override
+    void read() {
+      Version found = memtable.findRecord(RECORDS, 2, 1);
+      require(found != null && Arrays.equals(found.value, new byte[] {2}), "a lookup is wrong");
+    }
+  }
+
+  static final class SpillUnderScan extends SpillUnderReader {
+    @Override
+    void read() {
+      try (EntryCursor cursor = memtable.cursor(RECORDS, KeyRange.ALL, false, 1)) {
+        for (byte key = 1; key <= 2; key++) {
+          require(cursor.next() && Tables.recordId(cursor.key()) == key, "a cursor misses a key");
+          require(Arrays.equals(cursor.value(), new byte[] {key}), "a cursor has a wrong value");
+        }
+        require(!cursor.next(), "a cursor shows too much");
+      }
     }
   }
 

@@ -19,6 +19,7 @@ public final class StoreAccounts {
   private final NodeMemory memory;
   private final long heapBytes;
   private final Reservation versions;
+  private final Reservation pinnedVersions;
   private final Reservation recordCache;
   private final Reservation cacheDirectory;
   private final Reservation collectionsInMemory;
@@ -31,6 +32,7 @@ public final class StoreAccounts {
     this.heapBytes = heapBytes;
     MemoryAccount node = memory.node();
     this.versions = node.child("versions", engine.versions().maxBytes()).open();
+    this.pinnedVersions = node.child("pinnedVersions", engine.pinnedVersions().maxBytes()).open();
     this.recordCache = node.child("recordCache", engine.recordCache().maxBytes()).open();
     this.cacheDirectory = node.child("cacheDirectory", engine.cacheDirectory().maxBytes()).open();
     this.collectionsInMemory =
@@ -42,6 +44,7 @@ public final class StoreAccounts {
   /** Brings the accounts up to date. */
   public void update(EngineMaintenance engine) {
     set(versions, engine.versions().bytes());
+    set(pinnedVersions, engine.pinnedVersions().bytes());
     set(collectionsInMemory, engine.tablesOnHeap().bytes());
     set(blockCache, engine.offHeap().bytes());
     set(recordCache, engine.recordCache().bytes());

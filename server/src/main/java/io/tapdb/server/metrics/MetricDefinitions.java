@@ -155,6 +155,7 @@ final class MetricDefinitions {
             "accounts.queryStats",
             "accounts.search",
             "accounts.versions",
+            "accounts.pinnedVersions",
             "accounts.recordCache",
             "accounts.cacheDirectory",
             "accounts.collectionsInMemory",

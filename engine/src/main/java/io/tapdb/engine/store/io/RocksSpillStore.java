@@ -105,6 +105,11 @@ public final class RocksSpillStore implements SpillStore {
   }
 
   @Override
+  public long freeBytes() {
+    return Math.max(0, directory.toFile().getUsableSpace() - minFreeBytes);
+  }
+
+  @Override
   public Footprint offHeap() {
     try {
       long bytes = db == null ? 0 : db.getLongProperty("rocksdb.block-cache-usage");
