@@ -5,7 +5,7 @@
 
   <groupId>io.tapdb</groupId>
   <artifactId>tapdb</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>pom</packaging>
   <name>TapDB</name>
   <description>A replica-set document database engine.</description>

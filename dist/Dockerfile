@@ -7,7 +7,7 @@
 # Clients have to log in; docs/start/container.md shows how to create the first user.
 
 # The directory may have the archives of several versions.
-ARG VERSION=0.9.0
+ARG VERSION=0.10.0
 # An image with a JDK and Maven.
 ARG BUILDER=maven:3.9-eclipse-temurin-25
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.tapdb</groupId>
     <artifactId>tapdb</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
 
   <artifactId>tapdb-script</artifactId>

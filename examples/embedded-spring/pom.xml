@@ -23,7 +23,7 @@
     <dependency>
       <groupId>io.tapdb</groupId>
       <artifactId>tapdb-embedded</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
