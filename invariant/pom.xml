@@ -11,7 +11,7 @@
 
   <artifactId>tapdb-invariant</artifactId>
   <name>TapDB invariant</name>
-  <description>How the code checks itself: invariants at run time, and the annotations for nulls and locks.</description>
+  <description>How the code checks itself: invariants at run time, the annotations for nulls and locks, and the gate for large buffers.</description>
 
   <properties>
     <may.touch.the.machine>false</may.touch.the.machine>

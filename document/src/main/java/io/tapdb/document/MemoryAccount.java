@@ -3,11 +3,13 @@ package io.tapdb.document;
 
 import io.tapdb.invariant.Invariant;
 import io.tapdb.invariant.InvariantViolation;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * A limit on the memory of one kind of holder, such as all cursors, in the tree of a node's
@@ -32,6 +34,12 @@ public final class MemoryAccount {
   private final List<MemoryAccount> children = new CopyOnWriteArrayList<>();
   private final AtomicLong used = new AtomicLong();
   private volatile boolean tight;
+  private volatile boolean letsWait;
+
+  /** What the large holders have that wait for more, and how many waits have succeeded. */
+  private final AtomicLong heldByWaiting = new AtomicLong();
+
+  private final AtomicLong served = new AtomicLong();
 
   /**
    * The traced reservations that are not closed, each with the stack of its first charge. Empty
@@ -57,6 +65,41 @@ public final class MemoryAccount {
     MemoryAccount child = new MemoryAccount(childName, this, childLimit);
     children.add(child);
     return child;
+  }
+
+  /** Says that its holders end soon, so that one that finds no room for a large charge waits. */
+  public MemoryAccount letWait() {
+    letsWait = true;
+    return this;
+  }
+
+  /**
+   * Repeats a charge for as long as those who wait are served. A large holder goes first, but does
+   * not wait if it would not fit beside all that wait: they never wait for each other.
+   */
+  boolean awaitRoom(long holderBytes, long more, BooleanSupplier charge) {
+    if (!letsWait || more < LargeBuffers.MIN_BYTES || more > limit - holderBytes) {
+      return false;
+    }
+    if (holderBytes < LARGE_BYTES) {
+      return awaitTurn(() -> heldByWaiting.get() == 0 && charge.getAsBoolean());
+    }
+    try {
+      return more <= limit - heldByWaiting.addAndGet(holderBytes) && awaitTurn(charge);
+    } finally {
+      heldByWaiting.addAndGet(-holderBytes);
+    }
+  }
+
+  private boolean awaitTurn(BooleanSupplier charge) {
+    for (long seen = -1; seen != served.get(); ) {
+      seen = served.get();
+      if (LargeBuffers.await(charge)) {
+        served.incrementAndGet();
+        return true;
+      }
+    }
+    return false;
   }
 
   /** An empty reservation for one holder. */

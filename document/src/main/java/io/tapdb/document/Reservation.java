@@ -16,7 +16,7 @@ public final class Reservation implements AutoCloseable {
   private volatile long bytes;
 
   /** The part of the bytes that {@link #growReusable} has taken. */
-  private long reusable;
+  private volatile long reusable;
 
   Reservation(MemoryAccount account) {
     this.account = account;
@@ -27,16 +27,22 @@ public final class Reservation implements AutoCloseable {
   }
 
   /**
-   * Takes more bytes.
+   * Takes more bytes. For many, a request may wait until others have ended ({@link
+   * MemoryAccount#letWait}).
    *
    * @param purpose completes "not enough memory for"
    * @throws TapdbException with {@link ErrorCode#EXCEEDED_MEMORY_LIMIT} if they do not fit
    */
   public void grow(long more, String purpose) {
     MemoryAccount full = take(more);
-    if (full != null) {
+    if (full != null && !awaitRoom(more)) {
       throw full.refusal(purpose, more);
     }
+  }
+
+  private boolean awaitRoom(long more) {
+    MemoryAccount own = account;
+    return own != null && own.awaitRoom(bytes, more, () -> tryGrow(more));
   }
 
   /** Takes more bytes if they fit, for a holder that can spill or wait instead. */
@@ -60,12 +66,11 @@ public final class Reservation implements AutoCloseable {
    * @throws TapdbException as {@link #grow} does
    */
   public void growReusable(long total, String purpose) {
-    if (account != null) {
+    long more = account == null ? 0 : total - reusable;
+    if (more > 0) {
+      grow(more, purpose);
       synchronized (this) {
-        if (total > reusable) {
-          grow(total - reusable, purpose);
-          reusable = total;
-        }
+        reusable = reusable + more;
       }
     }
   }

@@ -37,7 +37,7 @@ public final class LogEntries {
   }
 
   /** The entry as BSON. */
-  public byte[] entry() {
+  public byte[] entry() throws IOException {
     return segments.getFirst().entry();
   }
 

@@ -356,11 +356,11 @@ public final class Oplog implements Closeable {
     return segment != null && segment.find(opTime, written) != null;
   }
 
-  /** An entry that has been written, or null if the log does not have it. */
+  /** An entry that has been written, or null if the log does not have it. Nobody may change it. */
   public byte[] entry(OpTime opTime) throws IOException {
     Segment segment = segmentFor(opTime);
     RecordReader found = segment == null ? null : segment.find(opTime, written);
-    return found == null ? null : found.payload();
+    return found == null ? null : segment.entry(found);
   }
 
   /**

@@ -43,10 +43,9 @@ public final class OplogCursor {
    */
   public boolean next() throws IOException {
     OpTime after = opTime;
+    entry = null;
     while (step()) {
       if (opTime.isAfter(after)) {
-        entry = records.payload();
-        records.shrink();
         return true;
       }
     }
@@ -87,17 +86,27 @@ public final class OplogCursor {
     return true;
   }
 
-  /** The memory of its buffer and of the current entry. */
+  /** The memory of its buffer. */
   public long heldBytes() {
-    return (records == null ? 0L : records.heldBytes()) + (entry == null ? 0 : entry.length);
+    return records == null ? 0 : records.heldBytes();
   }
 
   public OpTime opTime() {
     return opTime;
   }
 
-  /** The current entry, in an array of its own. */
-  public byte[] entry() {
-    return entry;
+  /** The length of the current entry, which this does not load. */
+  public int entryBytes() {
+    return records.payloadBytes();
+  }
+
+  /**
+   * The current entry, which nobody may change. A large one is loaded only now, unless another
+   * reader has it, and the cursor does not keep it.
+   */
+  public byte[] entry() throws IOException {
+    byte[] found = entry == null ? segment.entry(records) : entry;
+    entry = records.isLarge() ? null : found;
+    return found;
   }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.oplog;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -46,7 +46,7 @@ final class PendingWrites {
     /** Adds so many bytes, for the caller to fill; returns where they begin. */
     int extend(int more) {
       if (bytes.length - length < more) {
-        bytes = Arrays.copyOf(bytes, Math.max(length + more, bytes.length * 2));
+        bytes = LargeBuffers.copyOf(bytes, Math.max(length + more, bytes.length * 2));
       }
       length += more;
       return length - more;

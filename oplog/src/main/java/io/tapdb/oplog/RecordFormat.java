@@ -51,10 +51,16 @@ final class RecordFormat {
   /** Writes only the header, for a payload that stays in its own array; returns the checksum. */
   static int putHeader(byte[] bytes, int at, byte[] payload, Frame frame) {
     putFrame(bytes, at, payload.length, frame);
+    int crc = crc(bytes, at, payload);
+    putInt(bytes, at + 4, crc);
+    return crc;
+  }
+
+  /** The checksum of a record whose payload is in an array of its own. */
+  static int crc(byte[] header, int at, byte[] payload) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM);
+    crc.update(header, at + SUMMED_FROM, HEADER_BYTES - SUMMED_FROM);
     crc.update(payload);
-    putInt(bytes, at + 4, (int) crc.getValue());
     return (int) crc.getValue();
   }
 

@@ -1,21 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.oplog;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Reads the records of one segment forward through a buffer. Used by one thread. */
+/**
+ * Reads the records of one segment forward through a window. A larger record is checked in pieces,
+ * and loaded only if its {@link #payload} is asked for. Used by one thread.
+ */
 final class RecordReader {
-  private static final int WINDOW_BYTES = 256 * 1024;
+  private static final int WINDOW_BYTES = 128 * 1024;
   private static final byte[] ZEROS = new byte[8192];
 
   private final LogFile file;
   private byte[] window = new byte[0];
   private long windowStart;
   private int windowLength;
-  private boolean skims;
 
   RecordReader(LogFile file) {
     this.file = file;
@@ -35,19 +38,11 @@ final class RecordReader {
       return false;
     }
     position = offset;
-    if (skims && payload > WINDOW_BYTES) {
+    if (payload > WINDOW_BYTES) {
       return isSoundInPieces(offset + RecordFormat.HEADER_BYTES + payload, limit);
     }
     load(offset, RecordFormat.HEADER_BYTES + payload, limit);
     return RecordFormat.isSound(window, at(offset));
-  }
-
-  /**
-   * Gives up {@link #payload}, so that the buffer stays small whatever length a damaged record
-   * claims.
-   */
-  void skim() {
-    skims = true;
   }
 
   private boolean isSoundInPieces(long end, long limit) throws IOException {
@@ -75,9 +70,31 @@ final class RecordReader {
     return RecordFormat.checksum(window, at(position));
   }
 
-  byte[] payload() {
+  long offset() {
+    return position;
+  }
+
+  int payloadBytes() {
+    return RecordFormat.payload(window, at(position));
+  }
+
+  /** Whether the window has only the header of the record. */
+  boolean isLarge() {
+    return payloadBytes() > WINDOW_BYTES;
+  }
+
+  /** A copy of the payload. */
+  byte[] payload() throws IOException {
     int from = at(position) + RecordFormat.HEADER_BYTES;
-    return Arrays.copyOfRange(window, from, from + RecordFormat.payload(window, at(position)));
+    if (!isLarge()) {
+      return Arrays.copyOfRange(window, from, from + payloadBytes());
+    }
+    byte[] payload = LargeBuffers.allocate(payloadBytes());
+    read(position + RecordFormat.HEADER_BYTES, payload, payload.length);
+    if (RecordFormat.crc(window, at(position), payload) != checksum()) {
+      throw new OplogDamagedException("a record of the oplog has changed while it was read");
+    }
+    return payload;
   }
 
   /** Offset after the record. */
@@ -157,12 +174,11 @@ final class RecordReader {
     windowLength = 0;
   }
 
-  /** Frees the buffer if one large record has made it grow. */
+  /** Frees all of the window but the header of the record, before a wait. */
   void shrink() {
-    if (window.length > WINDOW_BYTES) {
-      window = new byte[0];
-      invalidate();
-    }
+    window = Arrays.copyOfRange(window, at(position), at(position) + RecordFormat.HEADER_BYTES);
+    windowStart = position;
+    windowLength = window.length;
   }
 
   int heldBytes() {
@@ -181,13 +197,17 @@ final class RecordReader {
       window = new byte[wanted];
     }
     windowLength = 0;
-    try {
-      file.read(offset, window, 0, wanted);
-    } catch (EOFException cut) {
-      throw new OplogDamagedException("a segment of the oplog has been cut: " + cut.getMessage());
-    }
+    read(offset, window, wanted);
     windowStart = offset;
     windowLength = wanted;
     return true;
+  }
+
+  private void read(long offset, byte[] into, int length) throws IOException {
+    try {
+      file.read(offset, into, 0, length);
+    } catch (EOFException cut) {
+      throw new OplogDamagedException("a segment of the oplog has been cut: " + cut.getMessage());
+    }
   }
 }

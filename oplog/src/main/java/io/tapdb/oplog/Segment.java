@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.oplog;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
 import java.util.function.Predicate;
 
@@ -16,6 +17,7 @@ final class Segment {
 
   private final SegmentHeader header;
   private final LogFile file;
+  private final SharedPayloads shared = new SharedPayloads();
   private SparseIndex index;
   private volatile long end;
 
@@ -86,6 +88,11 @@ final class Segment {
     return null;
   }
 
+  /** The entry that a reader of this segment is at; a large one is shared with other readers. */
+  byte[] entry(RecordReader record) throws IOException {
+    return record.isLarge() ? shared.of(record) : record.payload();
+  }
+
   /**
    * The newest entry of an earlier timestamp, or {@link OpTime#NULL}.
    *
@@ -143,7 +150,7 @@ final class Segment {
    */
   void eraseFrom(long position) throws IOException {
     long size = file.size();
-    byte[] zeros = new byte[ERASE_BYTES];
+    byte[] zeros = LargeBuffers.allocate(ERASE_BYTES);
     for (long at = position - base(); at < size; at += zeros.length) {
       file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
     }

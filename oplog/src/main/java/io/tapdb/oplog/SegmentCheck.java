@@ -95,7 +95,7 @@ public final class SegmentCheck implements Closeable {
     } else if (header == null) {
       done = true;
     } else if (hasHeader(header.encode())) {
-      walk = new SegmentWalk(name, file, header, content.generation(), content.end()).skimming();
+      walk = new SegmentWalk(name, file, header, content.generation(), content.end());
     } else {
       loseAll("its header cannot be read");
     }

@@ -34,12 +34,6 @@ final class SegmentWalk {
     this.link = header.link();
   }
 
-  /** A walk that cannot return entries, and needs little memory. */
-  SegmentWalk skimming() {
-    records.skim();
-    return this;
-  }
-
   /** Steps to the next entry that can be read. */
   boolean next() throws IOException {
     long offset = end;
@@ -90,7 +84,7 @@ final class SegmentWalk {
     return last;
   }
 
-  byte[] entry() {
+  byte[] entry() throws IOException {
     return records.payload();
   }
 

@@ -99,7 +99,6 @@ class SegmentCheckTest {
     Entries.append(oplog, 0, Entries.payload(0, 700_000));
     oplog.commit();
     RecordReader records = new RecordReader(disk.open(SegmentHeader.fileName(1)));
-    records.skim();
     assertThat(records.moveTo(SegmentHeader.BYTES, 1 << 20)).isTrue();
     assertThat(records.heldBytes()).isLessThan(300_000);
     assertThat(damageOf(oplog)).isEmpty();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.script;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -246,7 +247,7 @@ final class GuestMemory implements Memory {
   @Override
   public byte[] readBytes(int address, int length) {
     beginBulk(address, length);
-    byte[] bytes = new byte[length];
+    byte[] bytes = LargeBuffers.allocate(length);
     for (int done = 0; done < length; ) {
       int from = address + done;
       int part = Math.min(length - done, leftInPage(from));

@@ -2,7 +2,8 @@
 package io.tapdb.script;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tapdb.invariant.io.LargeBuffers;
 
 /**
  * Reads the tokens of what {@code JSON.stringify} writes, in UTF-8 and without spaces. Other text
@@ -63,7 +64,11 @@ final class JsonScanner {
     if (skip('"')) {
       return plain;
     }
-    StringBuilder all = new StringBuilder(plain);
+    return LargeBuffers.take(text.length - at, () -> withEscapes(plain));
+  }
+
+  private String withEscapes(String beginning) {
+    StringBuilder all = new StringBuilder(beginning);
     while (skip('\\')) {
       all.append(escaped()).append(untilEscapeOrEnd());
     }
@@ -76,7 +81,7 @@ final class JsonScanner {
     while (text[at] != '"' && text[at] != '\\') {
       at++;
     }
-    return new String(text, start, at - start, UTF_8);
+    return LargeBuffers.string(text, start, at - start);
   }
 
   private char escaped() {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.script;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.WorkMeter;
@@ -10,8 +8,8 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +50,7 @@ final class RequestWriter implements AutoCloseable {
         int capacity = Math.max(Math.addExact(size, more), size + size / 2);
         // the old array is copied now, and the new one at the end
         hold(2L * (capacity - bytes.length));
-        bytes = Arrays.copyOf(bytes, capacity);
+        bytes = LargeBuffers.copyOf(bytes, capacity);
       }
     }
 
@@ -75,7 +73,7 @@ final class RequestWriter implements AutoCloseable {
     }
 
     Text quote(String text) {
-      byte[] utf8 = text.getBytes(UTF_8);
+      byte[] utf8 = LargeBuffers.utf8(text);
       reserve(utf8.length + 2);
       add('"');
       for (byte each : utf8) {
@@ -122,7 +120,7 @@ final class RequestWriter implements AutoCloseable {
       text.add(']');
     }
     text.add(']');
-    return Arrays.copyOf(text.bytes, text.size);
+    return LargeBuffers.copyOf(text.bytes, text.size);
   }
 
   /** The document at each place; empty at other places. */

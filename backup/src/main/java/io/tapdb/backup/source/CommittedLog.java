@@ -3,6 +3,7 @@ package io.tapdb.backup.source;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -11,9 +12,10 @@ import io.tapdb.oplog.OplogHold;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.NodeClock;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The part of a node's oplog that can never be rolled back. Used inside {@link NodeData#use}. */
 final class CommittedLog {
@@ -84,7 +86,8 @@ final class CommittedLog {
   BackupRequests.Entries after(OpTime after, OpTime upTo) throws IOException {
     OpTime committed = end();
     OpTime end = upTo == null || upTo.isAfter(committed) ? committed : upTo;
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    List<byte[]> found = new ArrayList<>();
+    int bytes = 0;
     OpTime last = after;
     long written = 0;
     Oplog log = data.oplog();
@@ -94,18 +97,21 @@ final class CommittedLog {
         OplogCursor cursor = log.after(after);
         checkKept(log, after);
         while (end.isAfter(last) && cursor.next() && !cursor.opTime().isAfter(end)) {
-          if (bytes.size() > 0 && bytes.size() + cursor.entry().length > BATCH_BYTES) {
+          if (bytes > 0 && bytes + cursor.entryBytes() > BATCH_BYTES) {
             break;
           }
-          bytes.writeBytes(cursor.entry());
+          found.add(cursor.entry());
+          bytes += cursor.entryBytes();
           last = cursor.opTime();
-          written = LogBatch.wallMillis(cursor.entry());
+          written = LogBatch.wallMillis(found.getLast());
         }
       }
     } catch (EntriesDroppedException dropped) {
       throw lost(after);
     }
-    ByteBuffer entries = ByteBuffer.wrap(bytes.toByteArray());
+    ByteBuffer entries = ByteBuffer.wrap(LargeBuffers.allocate(bytes));
+    found.forEach(entries::put);
+    entries.flip();
     // more entries of the same millisecond may follow
     long millis = moment(last, Math.max(0, written - 1)).millis();
     return new BackupRequests.Entries(

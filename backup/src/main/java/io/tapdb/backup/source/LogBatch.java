@@ -4,6 +4,7 @@ package io.tapdb.backup.source;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.OpTimeField;
 import java.io.ByteArrayInputStream;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -52,7 +52,7 @@ public record LogBatch(
     byte[] bytes = entries.array();
     int start = entries.arrayOffset() + entries.position();
     for (int at = start; at < start + entries.remaining(); at += all.getLast().length) {
-      all.add(Arrays.copyOfRange(bytes, at, at + Doc.at(bytes, at).length()));
+      all.add(LargeBuffers.copyOfRange(bytes, at, at + Doc.at(bytes, at).length()));
     }
     return all;
   }
@@ -71,7 +71,7 @@ public record LogBatch(
   }
 
   public byte[] encode() {
-    ByteBuffer bytes = ByteBuffer.allocate(bytes());
+    ByteBuffer bytes = ByteBuffer.wrap(LargeBuffers.allocate(bytes()));
     bytes.putInt(entries.remaining()).putLong(after.timestamp()).putLong(after.term());
     bytes.putLong(last.timestamp()).putLong(last.term()).putLong(millis).putInt(featureLevel);
     int start = entries.arrayOffset() + entries.position();
@@ -95,7 +95,7 @@ public record LogBatch(
       requireUnwritten(header.array(), in, shown);
       return null;
     }
-    byte[] entries = new byte[header.getInt()];
+    byte[] entries = LargeBuffers.allocate(header.getInt());
     if (in.readNBytes(entries, 0, entries.length) < entries.length) {
       return null;
     }

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.OplogHold;
 import io.tapdb.replica.history.ServedBackups;
@@ -64,7 +65,7 @@ final class OpenBackup implements Closeable {
 
   String checksum(String part, String file) throws IOException {
     FileSum sum = new FileSum();
-    byte[] buffer = new byte[BUFFER_BYTES];
+    byte[] buffer = LargeBuffers.allocate(BUFFER_BYTES);
     int read;
     do {
       read = part(part).read(file, sum.bytes(), buffer, 0, buffer.length);

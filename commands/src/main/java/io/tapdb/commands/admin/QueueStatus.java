@@ -29,6 +29,7 @@ public record QueueStatus(
         .put("preemptedMicros", TimeUnit.NANOSECONDS.toMicros(admission.preemptedNanos.sum()))
         .put("longWrites", admission.longWrites.sum())
         .put("deferredWrites", admission.deferredWrites.sum())
+        .put("bufferWaits", admission.bufferWaits.sum())
         .close();
   }
 }

@@ -4,6 +4,7 @@ package io.tapdb.commands.dispatch;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.ReplyRoom;
@@ -132,6 +133,11 @@ public final class CursorReplies {
 
   /** Replies with a later batch, and closes the cursor if it is exhausted. */
   public void next(Invocation invocation, OpenCursor open, DocWriter reply) {
+    // an error would lose the batch, and leave the cursor checked out
+    Preemption.serve(Preemption.OWN_WORK, () -> send(invocation, open, reply));
+  }
+
+  private void send(Invocation invocation, OpenCursor open, DocWriter reply) {
     long id = open.id();
     Doc place = open.cursor().resumeToken();
     if (open.cursor().isExhausted()) {

@@ -8,6 +8,7 @@ import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.admission.HeapShortage;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.TransactionUse;
@@ -33,12 +34,15 @@ final class ErrorLabels {
   }
 
   /**
-   * Lets a change stream resume whose getMore was refused by an overloaded node, or ended by the
-   * circuit breaker. A limit that its pipeline exceeds stays final, because it would do so again.
+   * Lets a change stream resume whose getMore was refused by an overloaded node, or ended because
+   * the heap was short. A limit that its pipeline exceeds stays final, because it would do so
+   * again.
    */
   static TapdbException resumable(RunningOperation operation, TapdbException failure) {
     boolean refused = OF_OVERLOAD.equals(failure.details());
-    boolean ended = failure.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT && operation.isStopped();
+    boolean ended =
+        HeapShortage.is(failure)
+            || (failure.code() == ErrorCode.EXCEEDED_MEMORY_LIMIT && operation.isStopped());
     if (!(refused || ended) || !continuesStream(operation.command())) {
       return failure;
     }

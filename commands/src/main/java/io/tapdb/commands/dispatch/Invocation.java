@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.admission.ShortOperation;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.ValidationRequest;
 import io.tapdb.engine.session.RetryableWrite;
@@ -359,6 +360,11 @@ public final class Invocation {
     return limited == null ? operation : limited;
   }
 
+  /** Its {@link #work} for as long as an error may still become its reply. */
+  Operation refusable() {
+    return pending.isCommitted() ? Operation.UNSTOPPABLE : work();
+  }
+
   /** What the steps add to its reply, or demand before it is sent. */
   PendingReply pendingReply() {
     return pending;
@@ -431,7 +437,7 @@ public final class Invocation {
   /** Runs a later part of the request, whose failures are handled like those of its first part. */
   public void guarded(Runnable part) {
     try {
-      part.run();
+      Preemption.serve(this::refusable, part);
     } catch (RuntimeException failed) {
       fail(failed);
     } catch (StackOverflowError deep) {

@@ -47,6 +47,11 @@ final class PendingReply {
     wrote = true;
   }
 
+  /** Whether it has to tell of a write, or is being sent. */
+  boolean isCommitted() {
+    return wrote || claimed.get();
+  }
+
   /** Sets a condition for a successful reply. */
   void proof(Proof needed) {
     proof = needed;

@@ -2,6 +2,7 @@
 package io.tapdb.commands.dispatch;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.parameter.FailPoints;
 import io.tapdb.replica.port.ProcessFacts;
@@ -26,7 +27,7 @@ public record RunStep(NodeData data, ProcessFacts process, FailPoints failPoints
     operation.allocations(process.countAllocations());
     try {
       failPoints.leakMemory(invocation.spec().names(), operation);
-      run(invocation);
+      Preemption.serve(invocation::refusable, () -> run(invocation));
     } finally {
       operation.allocations(null);
     }

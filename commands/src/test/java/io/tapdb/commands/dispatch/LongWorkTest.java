@@ -10,7 +10,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.Value;
-import io.tapdb.engine.admission.RecordLeases;
 import io.tapdb.replica.port.Connection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,7 +132,7 @@ class LongWorkTest {
         "{findAndModify: 'large', query: {_id: 1}, update: {$inc: {n: 1}}, fields: {n: 1}}"
       })
   void aRequestByIdAmongLargeDocumentsLeavesTheThreadsOfShortOnesAlone(String request) {
-    String text = "x".repeat(RecordLeases.LARGE_BYTES);
+    String text = "x".repeat(4 << 20);
     node.ok("{insert: 'large', documents: [{_id: 1, s: '" + text + "'}]}");
     node.threads().holdLongOnes(true);
     Pending large = begin(request);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
-import java.util.Arrays;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /**
  * A vector in binary data of subtype 9, read in place: a byte for the type of its elements, a byte
@@ -180,7 +180,7 @@ public final class BinaryVector {
 
   /** The elements as they are stored, in a new array: one int8 or eight bits in each byte. */
   public byte[] bytes() {
-    return Arrays.copyOfRange(value.bytes(), start(), value.offset() + value.length());
+    return LargeBuffers.copyOfRange(value.bytes(), start(), value.offset() + value.length());
   }
 
   private int start() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -160,7 +161,7 @@ public sealed class Doc permits AnnotatedDoc, OptionsDoc, PatchedDoc {
    */
   public byte[] toByteArray() {
     byte[] all = bytes();
-    return all.length == length ? all : Arrays.copyOfRange(all, offset, offset + length);
+    return all.length == length ? all : LargeBuffers.copyOfRange(all, offset, offset + length);
   }
 
   /** This document in an array of its own size, so that it does not keep a larger array alive. */

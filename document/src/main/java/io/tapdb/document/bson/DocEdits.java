@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.Arrays;
 
 /**
@@ -44,7 +45,7 @@ public final class DocEdits {
   /** A document of only the field at the cursor, with another value that is not missing. */
   public static Doc only(FieldCursor field, Value value) {
     int valueStart = 4 + 1 + field.nameLength() + 1;
-    byte[] bytes = new byte[valueStart + value.length() + 1];
+    byte[] bytes = LargeBuffers.allocate(valueStart + value.length() + 1);
     LittleEndian.putInt(bytes, 0, bytes.length);
     bytes[4] = value.type();
     System.arraycopy(field.bytes(), field.nameStart(), bytes, 5, field.nameLength());
@@ -104,7 +105,7 @@ public final class DocEdits {
 
   /** The new document. */
   public Doc build() {
-    byte[] bytes = new byte[Math.toIntExact(size)];
+    byte[] bytes = LargeBuffers.allocate(Math.toIntExact(size));
     byte[] old = base.bytes();
     LittleEndian.putInt(bytes, 0, bytes.length);
     int at = 4;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class DocWriter {
 
   /** A writer with this initial capacity in bytes. */
   public DocWriter(int expectedBytes) {
-    bytes = new byte[Math.max(expectedBytes, 16)];
+    bytes = LargeBuffers.allocate(Math.max(expectedBytes, 16));
     begin(false);
   }
 
@@ -59,7 +60,7 @@ public final class DocWriter {
 
   private void reserve(int more) {
     if (bytes.length - size < more) {
-      bytes = Arrays.copyOf(bytes, Math.max(size + more, bytes.length + (bytes.length >> 1)));
+      bytes = LargeBuffers.copyOf(bytes, Math.max(size + more, bytes.length + (bytes.length >> 1)));
     }
   }
 
@@ -153,7 +154,7 @@ public final class DocWriter {
   }
 
   private void string(String text) {
-    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+    byte[] utf8 = LargeBuffers.utf8(text);
     reserve(5 + utf8.length);
     LittleEndian.putInt(bytes, size, utf8.length + 1);
     System.arraycopy(utf8, 0, bytes, size + 4, utf8.length);
@@ -321,13 +322,14 @@ public final class DocWriter {
       throw new IllegalStateException(depth - 1 + " nested documents are still open");
     }
     close();
-    return new Doc(bytes.length - size > size / 4 ? Arrays.copyOf(bytes, size) : bytes, 0, size);
+    return new Doc(
+        bytes.length - size > size / 4 ? LargeBuffers.copyOf(bytes, size) : bytes, 0, size);
   }
 
   /** Ends the outermost document with this field, which is copied once, into an exact array. */
   public byte[] endWith(String name, Doc last) {
     element(BsonTypes.DOCUMENT, name);
-    bytes = Arrays.copyOf(bytes, size + last.length() + 1);
+    bytes = LargeBuffers.copyOf(bytes, size + last.length() + 1);
     raw(last.bytes(), last.offset(), last.length());
     return build().toByteArray();
   }

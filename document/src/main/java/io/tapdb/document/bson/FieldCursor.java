@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -66,7 +67,7 @@ public final class FieldCursor {
   }
 
   public String name() {
-    return new String(bytes, nameStart, nameEnd - nameStart, StandardCharsets.UTF_8);
+    return LargeBuffers.string(bytes, nameStart, nameEnd - nameStart);
   }
 
   public int nameLength() {

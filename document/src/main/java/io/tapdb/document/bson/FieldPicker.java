@@ -2,6 +2,7 @@
 package io.tapdb.document.bson;
 
 import io.tapdb.document.bson.FieldHeads.Head;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -72,7 +73,7 @@ public final class FieldPicker {
     }
     int length = document.length();
     if (length + FieldHeads.MAX_LENGTH > buffer.length) {
-      buffer = new byte[length + length / 4 + FieldHeads.MAX_LENGTH];
+      buffer = LargeBuffers.allocate(length + length / 4 + FieldHeads.MAX_LENGTH);
     }
     filled = 0;
     int offsets = walk(document, length);
@@ -180,7 +181,7 @@ public final class FieldPicker {
     for (int i = 0; i < offsets; i += 2) {
       length += picked[i + 1] - picked[i];
     }
-    byte[] fields = new byte[length];
+    byte[] fields = LargeBuffers.allocate(length);
     LittleEndian.putInt(fields, 0, length);
     for (int i = 0, at = Integer.BYTES; i < offsets; i += 2) {
       System.arraycopy(buffer, picked[i], fields, at, picked[i + 1] - picked[i]);

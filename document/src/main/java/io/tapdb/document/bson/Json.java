@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.util.Arrays;
 import org.bson.BSONException;
 import org.bson.BsonBinary;
 import org.bson.BsonBinaryReader;
@@ -55,6 +55,10 @@ public final class Json {
     if (value.isMissing()) {
       return "missing";
     }
+    return LargeBuffers.take(value.length(), () -> convert(value, maxChars));
+  }
+
+  private static String convert(Value value, int maxChars) {
     int name = "{\"v\": ".length();
     BoundedText text = new BoundedText((long) name + maxChars);
     try {
@@ -111,6 +115,10 @@ public final class Json {
   }
 
   private static Doc read(String json, int maxBytes) {
+    return LargeBuffers.take(json.length(), () -> toBson(json, maxBytes));
+  }
+
+  private static Doc toBson(String json, int maxBytes) {
     BasicOutputBuffer buffer = new BasicOutputBuffer(Math.max(64, json.length()));
     try (BsonBinaryWriter writer = new BsonBinaryWriter(buffer);
         JsonReader reader = new BoundedReader(json, buffer, maxBytes)) {
@@ -171,7 +179,7 @@ public final class Json {
 
     @Override
     protected BsonBinary doReadBinaryData() {
-      byte[] data = new byte[getBsonInput().readInt32()];
+      byte[] data = LargeBuffers.allocate(getBsonInput().readInt32());
       byte subtype = getBsonInput().readByte();
       getBsonInput().readBytes(data);
       boolean repeatsLength =
@@ -179,7 +187,8 @@ public final class Json {
               && data.length >= Integer.BYTES
               && LittleEndian.getInt(data, 0) == data.length - Integer.BYTES;
       return new BsonBinary(
-          subtype, repeatsLength ? Arrays.copyOfRange(data, Integer.BYTES, data.length) : data);
+          subtype,
+          repeatsLength ? LargeBuffers.copyOfRange(data, Integer.BYTES, data.length) : data);
     }
   }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Decodes the values of an index key, for covered queries.
@@ -56,7 +56,7 @@ public final class KeyReader {
       return null;
     }
     byte[] asDouble = {KeyBytes.TYPE_DOUBLE};
-    return new KeyReader(Arrays.copyOfRange(key, start, at), asDouble).next(descending);
+    return new KeyReader(LargeBuffers.copyOfRange(key, start, at), asDouble).next(descending);
   }
 
   private static boolean isKept(byte lead) {
@@ -162,7 +162,7 @@ public final class KeyReader {
       utf8.write(b);
     }
     int length = utf8.size();
-    byte[] bytes = new byte[4 + length + 1];
+    byte[] bytes = LargeBuffers.allocate(4 + length + 1);
     LittleEndian.putInt(bytes, 0, length + 1);
     System.arraycopy(utf8.toByteArray(), 0, bytes, 4, length);
     return Value.of(type, bytes, 0, bytes.length);
@@ -187,7 +187,7 @@ public final class KeyReader {
 
   private Value binary() {
     int length = intIn();
-    byte[] bytes = new byte[5 + length];
+    byte[] bytes = LargeBuffers.allocate(5 + length);
     LittleEndian.putInt(bytes, 0, length);
     System.arraycopy(bytesIn(length + 1), 0, bytes, 4, length + 1);
     return Value.of(BsonTypes.BINARY, bytes, 0, bytes.length);
@@ -211,7 +211,7 @@ public final class KeyReader {
   }
 
   private byte[] bytesIn(int count) {
-    byte[] bytes = new byte[count];
+    byte[] bytes = LargeBuffers.allocate(count);
     for (int i = 0; i < count; i++) {
       bytes[i] = byteIn();
     }

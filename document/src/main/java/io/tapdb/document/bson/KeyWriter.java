@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.math.BigDecimal;
 import java.util.Arrays;
 
@@ -96,7 +97,7 @@ public final class KeyWriter {
   }
 
   public byte[] toByteArray() {
-    return Arrays.copyOf(bytes, size);
+    return LargeBuffers.copyOf(bytes, size);
   }
 
   /**
@@ -338,7 +339,7 @@ public final class KeyWriter {
 
   private void reserve(int more) {
     if (bytes.length - size < more) {
-      bytes = Arrays.copyOf(bytes, Math.max(size + more, bytes.length * 2));
+      bytes = LargeBuffers.copyOf(bytes, Math.max(size + more, bytes.length * 2));
     }
   }
 }

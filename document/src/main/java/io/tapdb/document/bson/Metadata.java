@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,7 @@ public enum Metadata {
     DocWriter writer = new DocWriter(64);
     annotated.metadata().forEach((kind, value) -> writer.put(kind.keyword, value));
     Doc values = writer.build();
-    byte[] bytes = new byte[PACKED_HEADER + row.length() + values.length()];
+    byte[] bytes = LargeBuffers.allocate(PACKED_HEADER + row.length() + values.length());
     LittleEndian.putInt(bytes, 0, bytes.length);
     bytes[Integer.BYTES] = PACKED;
     System.arraycopy(row.bytes(), row.offset(), bytes, PACKED_HEADER, row.length());

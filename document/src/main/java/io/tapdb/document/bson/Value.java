@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.bson;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.bson.types.Decimal128;
@@ -111,7 +112,7 @@ public final class Value {
 
   /** Binary data of this subtype. */
   public static Value binary(int subtype, byte[] data) {
-    byte[] bytes = new byte[5 + data.length];
+    byte[] bytes = LargeBuffers.allocate(5 + data.length);
     LittleEndian.putInt(bytes, 0, data.length);
     bytes[4] = (byte) subtype;
     System.arraycopy(data, 0, bytes, 5, data.length);
@@ -125,8 +126,8 @@ public final class Value {
   }
 
   private static Value text(byte type, String text) {
-    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-    byte[] bytes = new byte[4 + utf8.length + 1];
+    byte[] utf8 = LargeBuffers.utf8(text);
+    byte[] bytes = LargeBuffers.allocate(4 + utf8.length + 1);
     LittleEndian.putInt(bytes, 0, utf8.length + 1);
     System.arraycopy(utf8, 0, bytes, 4, utf8.length);
     return new Value(type, bytes, 0, bytes.length);
@@ -198,7 +199,7 @@ public final class Value {
 
   /** The text of a string, symbol or code value. */
   public String string() {
-    return new String(bytes, offset + 4, length - 5, StandardCharsets.UTF_8);
+    return LargeBuffers.string(bytes, offset + 4, length - 5);
   }
 
   public ObjectId objectId() {
@@ -216,7 +217,7 @@ public final class Value {
 
   /** A copy of the data of a binary value, without length and subtype. */
   public byte[] binaryData() {
-    return Arrays.copyOfRange(bytes, offset + 5, offset + length);
+    return LargeBuffers.copyOfRange(bytes, offset + 5, offset + length);
   }
 
   /** The pattern of a regular expression. */
@@ -247,7 +248,7 @@ public final class Value {
   public Value detached() {
     return bytes.length == length
         ? this
-        : new Value(type, Arrays.copyOfRange(bytes, offset, offset + length), 0, length);
+        : new Value(type, LargeBuffers.copyOfRange(bytes, offset, offset + length), 0, length);
   }
 
   /** The value as relaxed Extended JSON, for messages; only the beginning of a very long one. */

@@ -3,7 +3,7 @@ package io.tapdb.document.bucket;
 
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
-import java.util.Arrays;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /**
  * Values as a sequence of items, each a BSON element without a name, or a control byte and up to 16
@@ -121,7 +121,7 @@ final class ValueStream implements Column {
                 ? Long.SIZE + Long.numberOfLeadingZeros(low)
                 : Long.numberOfLeadingZeros(high);
         int size = NUMBER_BYTES - unused / 8;
-        byte[] bytes = new byte[FRAME + size];
+        byte[] bytes = LargeBuffers.allocate(FRAME + size);
         bytes[0] = (byte) (size + 1);
         yield withNumber(bytes, size);
       }
@@ -129,7 +129,8 @@ final class ValueStream implements Column {
         int size = numberBytes(last);
         unpacking.require(size > 0, "a column has a difference to a value that can only repeat");
         yield withNumber(
-            Arrays.copyOfRange(last.bytes(), last.offset(), last.offset() + last.length()), size);
+            LargeBuffers.copyOfRange(last.bytes(), last.offset(), last.offset() + last.length()),
+            size);
       }
     };
   }

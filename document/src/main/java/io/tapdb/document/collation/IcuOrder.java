@@ -12,6 +12,7 @@ import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Comparator;
@@ -203,7 +204,7 @@ final class IcuOrder implements Comparator<Value> {
     }
     // like a BSON string, the key ends with a zero byte
     byte[] bytes =
-        ByteBuffer.allocate(4 + key.size)
+        ByteBuffer.wrap(LargeBuffers.allocate(4 + key.size))
             .order(ByteOrder.LITTLE_ENDIAN)
             .putInt(key.size)
             .put(key.bytes, 0, key.size)

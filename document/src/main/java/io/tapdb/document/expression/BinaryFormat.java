@@ -5,6 +5,7 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -52,6 +53,10 @@ enum BinaryFormat {
 
   /** The string for binary data. */
   Value write(Value binary) {
+    return LargeBuffers.take(2L * binary.length(), () -> encode(binary));
+  }
+
+  private Value encode(Value binary) {
     byte[] data = binary.binaryData();
     boolean isUuid = binary.binarySubtype() == UUID_SUBTYPE && data.length == 16;
     return switch (this) {
@@ -83,7 +88,7 @@ enum BinaryFormat {
         (this == UUID) == (subtype == UUID_SUBTYPE),
         "the format 'uuid' and the subtype 4 can only be used together");
     try {
-      byte[] data = decode(text);
+      byte[] data = LargeBuffers.take(text.length(), () -> decode(text));
       // clients could not read anything else
       require(
           subtype != OLD_SUBTYPE || startsWithLength(data),

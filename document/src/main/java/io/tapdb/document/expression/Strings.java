@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /** Operators on whole strings: concatenation, splitting, length and case. */
 final class Strings {
@@ -52,7 +53,7 @@ final class Strings {
     }
     ValueLimits.checkBytes(length);
     variables.hold(length);
-    byte[] joined = new byte[(int) length + 5];
+    byte[] joined = LargeBuffers.allocate((int) length + 5);
     Utf8.writeLength(joined, (int) length + 1);
     int at = 4;
     for (Value operand : operands) {

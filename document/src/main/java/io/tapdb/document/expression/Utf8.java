@@ -3,6 +3,7 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /** Positions and lengths in the UTF-8 bytes of string values. */
 final class Utf8 {
@@ -26,7 +27,7 @@ final class Utf8 {
 
   /** A string value from a range of an array. */
   static Value of(byte[] bytes, int from, int to) {
-    byte[] value = new byte[4 + to - from + 1];
+    byte[] value = LargeBuffers.allocate(4 + to - from + 1);
     writeLength(value, to - from + 1);
     System.arraycopy(bytes, from, value, 4, to - from);
     return Value.of(BsonTypes.STRING, value, 0, value.length);

@@ -2,7 +2,7 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.bson.Value;
-import java.util.Arrays;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /** Concatenates parts of texts into a string value within the limits of {@link ValueLimits}. */
 final class Utf8Builder {
@@ -24,7 +24,7 @@ final class Utf8Builder {
     ValueLimits.checkBytes((long) size + length);
     variables.holdInBuffer(length);
     if (bytes.length - size < length) {
-      bytes = Arrays.copyOf(bytes, Math.max(size + length, size + (size >> 1)));
+      bytes = LargeBuffers.copyOf(bytes, Math.max(size + length, size + (size >> 1)));
     }
     System.arraycopy(text.bytes(), Utf8.start(text) + from, bytes, size, length);
     size += length;

@@ -2,6 +2,7 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ final class ListedValues extends AbstractList<Value> implements RandomAccess {
   private ListedValues(List<Value> values, int bytes) {
     types = new byte[values.size()];
     starts = new int[values.size() + 1];
-    payloads = new byte[bytes];
+    payloads = LargeBuffers.allocate(bytes);
     for (int i = 0; i < types.length; i++) {
       Value value = values.get(i);
       types[i] = value.type();

@@ -5,6 +5,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -54,8 +55,7 @@ final class InterruptibleText implements CharSequence {
     int length = text.length() - 5;
     for (int i = from; i < from + length; i++) {
       if (bytes[i] < 0) {
-        return new InterruptibleText(
-            new String(bytes, from, length, StandardCharsets.UTF_8), operation);
+        return new InterruptibleText(LargeBuffers.string(bytes, from, length), operation);
       }
     }
     return new InterruptibleText(bytes, from, length, operation);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.sort;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.Objects;
 
@@ -36,7 +36,7 @@ public final class HeapSpill implements Spill {
       @Override
       public void append(byte[] bytes, int offset, int length) {
         if (size + length > content.length) {
-          content = Arrays.copyOf(content, 2 * (size + length));
+          content = LargeBuffers.copyOf(content, 2 * (size + length));
         }
         System.arraycopy(bytes, offset, content, size, length);
         size += length;
@@ -45,7 +45,7 @@ public final class HeapSpill implements Spill {
       @Override
       public byte[] read(long position, int length) {
         int from = (int) Objects.checkFromIndexSize(position, length, size);
-        return Arrays.copyOfRange(content, from, from + length);
+        return LargeBuffers.copyOfRange(content, from, from + length);
       }
 
       @Override

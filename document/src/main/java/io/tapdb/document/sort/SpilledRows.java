@@ -2,9 +2,9 @@
 package io.tapdb.document.sort;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -73,7 +73,7 @@ public final class SpilledRows implements AutoCloseable {
     if (blocks.size() > CACHED_BLOCKS) {
       blocks.pollFirstEntry();
     }
-    return Arrays.copyOfRange(block, inBlock, inBlock + length);
+    return LargeBuffers.copyOfRange(block, inBlock, inBlock + length);
   }
 
   public long heldBytes() {

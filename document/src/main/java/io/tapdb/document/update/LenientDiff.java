@@ -11,7 +11,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
-import java.util.Arrays;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -122,7 +122,7 @@ final class LenientDiff {
       return before;
     }
     byte[] added = data.binaryData();
-    byte[] after = Arrays.copyOf(old, Math.max(old.length, offset.int32() + added.length));
+    byte[] after = LargeBuffers.copyOf(old, Math.max(old.length, offset.int32() + added.length));
     System.arraycopy(added, 0, after, offset.int32(), added.length);
     return Value.binary(before.binarySubtype(), after);
   }

@@ -19,6 +19,9 @@ public final class AdmissionState {
   /** Those of them that had to wait, for another one or for the oplog. */
   public final LongAdder deferredWrites = new LongAdder();
 
+  /** How often a task had to wait for room for a large buffer. */
+  public final LongAdder bufferWaits = new LongAdder();
+
   private volatile long lastReadNanos;
   private volatile long lastWriteNanos;
 

@@ -63,6 +63,13 @@ public final class ShortOperation implements Operation {
     }
   }
 
+  /** The same unless its limit has been removed; before a wait. */
+  public static void requireTimeIfLimited(Operation operation) {
+    if (operation instanceof ShortOperation brief && brief.limited) {
+      requireTime(brief);
+    }
+  }
+
   /** Whether it has given up for lack of time. */
   public boolean hasRunOut() {
     return checks > MAX_CHECKS;

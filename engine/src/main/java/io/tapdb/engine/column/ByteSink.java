@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /** A growing array for the numbers and bytes of a block or a document. */
 final class ByteSink {
@@ -17,7 +17,7 @@ final class ByteSink {
   private int size;
 
   ByteSink(int expectedBytes) {
-    bytes = new byte[expectedBytes];
+    bytes = LargeBuffers.allocate(expectedBytes);
   }
 
   static void setInt(byte[] into, int at, int number) {
@@ -37,7 +37,7 @@ final class ByteSink {
 
   private void reserve(int more) {
     if (size + more > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(size + more + Long.BYTES, 2 * bytes.length));
+      bytes = LargeBuffers.copyOf(bytes, Math.max(size + more + Long.BYTES, 2 * bytes.length));
     }
   }
 
@@ -96,6 +96,6 @@ final class ByteSink {
   }
 
   byte[] toByteArray() {
-    return Arrays.copyOf(bytes, size);
+    return LargeBuffers.copyOf(bytes, size);
   }
 }

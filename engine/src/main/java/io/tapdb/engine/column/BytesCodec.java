@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.Arrays;
 import java.util.List;
 
@@ -52,7 +53,7 @@ final class BytesCodec {
     for (int i = 0; i < count; i++) {
       int head = i == 0 ? 0 : (int) heads[i - 1];
       int tail = i == 0 ? 0 : (int) tails[i - 1];
-      byte[] value = Arrays.copyOf(last, (int) lengths[i]);
+      byte[] value = LargeBuffers.copyOf(last, (int) lengths[i]);
       int own = value.length - head - tail;
       System.arraycopy(in.bytes(), in.skip(own), value, head, own);
       System.arraycopy(last, last.length - tail, value, head + own, tail);

@@ -2,6 +2,7 @@
 package io.tapdb.engine.column;
 
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,7 +112,7 @@ final class ColumnWriter {
     if (last != null && Arrays.equals(last, 0, last.length, bytes, from, to)) {
       return parts[0][valueCount - 1];
     }
-    byte[] value = to - from == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, to);
+    byte[] value = to - from == bytes.length ? bytes : LargeBuffers.copyOfRange(bytes, from, to);
     int code = codes.computeIfAbsent(ByteBuffer.wrap(value), absent -> dictionary.size());
     if (code == dictionary.size()) {
       dictionary.add(value);

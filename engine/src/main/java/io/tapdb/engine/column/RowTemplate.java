@@ -2,6 +2,7 @@
 package io.tapdb.engine.column;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /**
  * A document with gaps for its values. Neighbouring rows mostly share one, so names and lengths are
@@ -55,7 +56,7 @@ final class RowTemplate {
   }
 
   Doc filled(int row) {
-    byte[] document = bytes.clone();
+    byte[] document = LargeBuffers.copyOf(bytes, bytes.length);
     for (int i = 0; i < gapCount; i++) {
       Column column = gaps[i].column();
       column.write(column.indexOf(row), document, gaps[i].at());

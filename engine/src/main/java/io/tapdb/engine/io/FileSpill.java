@@ -8,6 +8,7 @@ import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.sort.KeyedDoc;
 import io.tapdb.document.sort.Scratch;
 import io.tapdb.document.sort.Spill;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -103,9 +104,9 @@ public final class FileSpill implements Spill {
     @Override
     public KeyedDoc next() {
       try {
-        byte[] key = new byte[in.readInt()];
+        byte[] key = LargeBuffers.allocate(in.readInt());
         in.readFully(key);
-        byte[] document = new byte[in.readInt()];
+        byte[] document = LargeBuffers.allocate(in.readInt());
         in.readFully(document);
         return new KeyedDoc(key, Metadata.unpack(new Doc(document)));
       } catch (EOFException end) {
@@ -146,7 +147,7 @@ public final class FileSpill implements Spill {
     @Override
     public byte[] read(long position, int length) {
       try {
-        byte[] bytes = new byte[length];
+        byte[] bytes = LargeBuffers.allocate(length);
         content.seek(position);
         content.readFully(bytes);
         return bytes;

@@ -13,6 +13,7 @@ import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.request.FindRequest;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.Arrays;
 
 /** Finds the records that pass the filter of a search, with the plan that a find would have. */
@@ -33,7 +34,7 @@ final class MatchingRecords {
           return null;
         }
         if (count == found.length) {
-          found = Arrays.copyOf(found, Math.max(64, 2 * count));
+          found = LargeBuffers.copyOf(found, Math.max(64, 2 * count));
           context.hold((long) Long.BYTES * (found.length - count));
         }
         found[count++] = row.recordId;
@@ -41,7 +42,7 @@ final class MatchingRecords {
       CostlyQueryReporter.report(query, stage, context.operation());
     }
     Arrays.sort(found, 0, count);
-    return Arrays.copyOf(found, count);
+    return LargeBuffers.copyOf(found, count);
   }
 
   /** See {@link SearchScope#isIndexed}; it closes the context. */

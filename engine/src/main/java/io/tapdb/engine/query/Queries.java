@@ -13,7 +13,6 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.NormalForm;
 import io.tapdb.document.sort.Spill;
-import io.tapdb.engine.admission.RecordLeases;
 import io.tapdb.engine.admission.ShortOperation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -40,6 +39,8 @@ import java.util.random.RandomGenerator;
  * explanations.
  */
 public final class Queries {
+  private static final long LARGE_RECORD_BYTES = 4 << 20;
+
   private final InstantSource clock;
   private final RandomGenerator random;
   private final QueryPlans plans;
@@ -120,7 +121,7 @@ public final class Queries {
       CollectionEntry collection, ReadView view, Operation operation) {
     if (view.snapshot().isMemoryOnly()) {
       CollectionTotals totals = view.snapshot().totals(collection.recordTable());
-      if (totals.bytes() >= Math.max(1, totals.records()) * RecordLeases.LARGE_BYTES) {
+      if (totals.bytes() >= Math.max(1, totals.records()) * LARGE_RECORD_BYTES) {
         ShortOperation.requireTime(operation);
       }
     }

@@ -7,6 +7,7 @@ import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.Row;
 import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.plan.Stage;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.Arrays;
 
 /**
@@ -65,7 +66,7 @@ public final class RecordIds implements AutoCloseable {
         if (count == collected.length) {
           int length = Math.max(64, count * 2);
           context.hold((long) Long.BYTES * (length - count));
-          collected = Arrays.copyOf(collected, length);
+          collected = LargeBuffers.copyOf(collected, length);
         }
         collected[count++] = row.recordId;
       }

@@ -8,6 +8,7 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.VersionStore;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ public final class SessionTable {
   }
 
   static byte[] imageRow(StatementMark mark, Doc document) {
-    return ByteBuffer.allocate(Long.BYTES + Integer.BYTES + document.length())
+    return ByteBuffer.wrap(LargeBuffers.allocate(Long.BYTES + Integer.BYTES + document.length()))
         .putLong(mark.txnNumber())
         .putInt(mark.statement())
         .put(document.bytes(), document.offset(), document.length())

@@ -2,6 +2,7 @@
 package io.tapdb.engine.session;
 
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,7 +72,7 @@ final class StatementRow {
     for (ExecutedStatement each : done) {
       length += STATEMENT_BYTES + each.id().length();
     }
-    ByteBuffer bytes = ByteBuffer.allocate(length).putLong(txnNumber);
+    ByteBuffer bytes = ByteBuffer.wrap(LargeBuffers.allocate(length)).putLong(txnNumber);
     for (ExecutedStatement each : done) {
       Value id = each.id();
       bytes.put((byte) (each.number() % SPAN)).put((byte) each.op()).put(id.type());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
-import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.invariant.Invariant;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -217,8 +217,7 @@ final class Arena {
     if (isEvicted()) {
       throw gone();
     }
-    Preemption.beforeCopying(count);
-    byte[] bytes = new byte[count];
+    byte[] bytes = LargeBuffers.allocate(count);
     for (int done = 0, part; done < count; done += part) {
       int word = address + done / Long.BYTES;
       part = Math.min(count - done, restOfChunk(word));

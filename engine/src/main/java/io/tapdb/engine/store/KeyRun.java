@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,7 +53,7 @@ public final class KeyRun {
 
     public KeyRun build() {
       entries.sort(null);
-      ByteBuffer out = ByteBuffer.allocate(words * Long.BYTES);
+      ByteBuffer out = ByteBuffer.wrap(LargeBuffers.allocate(words * Long.BYTES));
       int[] starts = new int[entries.size()];
       int start = 0;
       for (int i = 0; i < starts.length; i++) {

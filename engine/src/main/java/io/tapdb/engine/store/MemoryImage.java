@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -96,6 +97,10 @@ public final class MemoryImage implements Checkpoint {
     if (slice == null) {
       throw new IOException("the checkpoint has no file '" + name + "'");
     }
+    return LargeBuffers.take(slice.bytes(), () -> write(slice));
+  }
+
+  private byte[] write(Slice slice) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream((int) slice.bytes());
     EntriesFile.write(
         new SplitSnapshot(

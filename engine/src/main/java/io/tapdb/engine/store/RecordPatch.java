@@ -3,6 +3,7 @@ package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -107,7 +108,7 @@ public final class RecordPatch {
 
   /** The record that a patch makes of the one that it was made for. */
   public static byte[] apply(byte[] patch, byte[] before) {
-    byte[] after = new byte[recordLength(patch)];
+    byte[] after = LargeBuffers.allocate(recordLength(patch));
     Pieces piece = new Pieces(patch);
     while (piece.next()) {
       System.arraycopy(piece.isNew ? patch : before, piece.from, after, piece.at, piece.length);
@@ -236,7 +237,9 @@ public final class RecordPatch {
 
     private void makeRoom(int bytes) {
       if (patch.remaining() < bytes) {
-        patch = ByteBuffer.allocate(2 * (patch.position() + bytes)).put(patch.flip());
+        patch =
+            ByteBuffer.wrap(LargeBuffers.allocate(2 * (patch.position() + bytes)))
+                .put(patch.flip());
       }
     }
 
@@ -247,7 +250,7 @@ public final class RecordPatch {
     byte[] build(int baseChecksum, int checksum) {
       patch.putInt(0, MARK).putInt(BASE_CHECKSUM_AT, baseChecksum);
       patch.putInt(CHECKSUM_AT, checksum).putInt(LENGTH_AT, recordLength);
-      return Arrays.copyOf(patch.array(), patch.position());
+      return LargeBuffers.copyOf(patch.array(), patch.position());
     }
   }
 }

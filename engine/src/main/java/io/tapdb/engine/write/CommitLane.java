@@ -445,7 +445,20 @@ public final class CommitLane implements Writer {
     if (leadership.gate().isOpen()) {
       throw new IllegalStateException("a primary cannot apply entries from another node");
     }
-    return entryApplier.step(batch, planners, () -> endPause(batch));
+    return entryApplier.step(batch, this::prepareElsewhere, () -> endPause(batch));
+  }
+
+  /** The lane waits for this work, which therefore waits for nothing. */
+  private void prepareElsewhere(Runnable part) {
+    planners.execute(
+        () -> {
+          Preemption.disable();
+          try {
+            part.run();
+          } finally {
+            Preemption.enable();
+          }
+        });
   }
 
   /** Continues on the thread that was the last to finish its part of a batch. */

@@ -2,8 +2,8 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.engine.store.Tables;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * One entry of an index that a write adds or removes.
@@ -43,7 +43,7 @@ final class KeyChange {
   }
 
   private static byte[] join(byte[] first, byte[] second) {
-    byte[] joined = Arrays.copyOf(first, first.length + second.length);
+    byte[] joined = LargeBuffers.copyOf(first, first.length + second.length);
     System.arraycopy(second, 0, joined, first.length, second.length);
     return joined;
   }
@@ -77,7 +77,9 @@ final class KeyChange {
 
   /** The common prefix of all entries with the same values. */
   byte[] prefix() {
-    return Tables.kind(table) == Tables.POINT ? key : Arrays.copyOf(key, key.length - Long.BYTES);
+    return Tables.kind(table) == Tables.POINT
+        ? key
+        : LargeBuffers.copyOf(key, key.length - Long.BYTES);
   }
 
   int bytes() {

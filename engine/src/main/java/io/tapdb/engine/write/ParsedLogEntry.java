@@ -13,6 +13,7 @@ import io.tapdb.engine.store.InsertTime;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** One log entry, parsed as far as necessary to apply it. */
 public final class ParsedLogEntry {
@@ -124,6 +125,19 @@ public final class ParsedLogEntry {
               : List.of(this);
     }
     return operations;
+  }
+
+  /** The same without a list, which can be as large as the entry. */
+  public Iterable<ParsedLogEntry> eachOperation() {
+    if (!isTransaction()) {
+      return List.of(this);
+    }
+    return () -> {
+      FieldCursor field = object.get(TransactionEntry.OPERATIONS).doc().fields();
+      return Stream.iterate(field.next(), more -> more, more -> field.next())
+          .map(more -> new ParsedLogEntry(opTime, field.value().doc()))
+          .iterator();
+    };
   }
 
   /**

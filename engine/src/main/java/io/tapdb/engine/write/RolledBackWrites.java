@@ -29,7 +29,7 @@ public final class RolledBackWrites {
 
     OpTime opTime();
 
-    byte[] entry();
+    byte[] entry() throws IOException;
   }
 
   /** Receives the documents. */

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.oplog.OpTime;
 import java.util.concurrent.Executor;
@@ -140,7 +141,8 @@ final class TransactionStatement<R> implements LaneItem {
       }
       memory.clear();
       memory.work().limit(checks);
-      planned = task.plan(view.writtenBy(task.operation(), memory));
+      Preemption.serve(
+          task::operation, () -> planned = task.plan(view.writtenBy(task.operation(), memory)));
       memory.releaseWorkingMemory();
       isCostly |= view.snapshot().hasReadMuch();
     } catch (PlanMemory.NoRoom shortage) {

@@ -2,6 +2,7 @@
 package io.tapdb.engine.write;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.oplog.OpTime;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,7 +83,8 @@ final class WriteJob<R> implements LaneItem {
   /** Plans it on that view, in place of the plan that it had. */
   void plan(ReadView view) {
     memory.clear();
-    planned = task.plan(view.writtenBy(task.operation(), memory));
+    Preemption.serve(
+        task::operation, () -> planned = task.plan(view.writtenBy(task.operation(), memory)));
     memory.finish(transaction == null);
     isCostly |= view.snapshot().hasReadMuch();
     outdated = false;

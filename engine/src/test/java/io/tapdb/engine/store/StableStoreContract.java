@@ -3,6 +3,7 @@ package io.tapdb.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.testkit.Seeds;
 import java.io.IOException;
@@ -110,6 +111,26 @@ public abstract class StableStoreContract {
       assertThat(store.flushed()).isEqualTo(OpTime.NULL);
       assertThat(get(snapshot, RECORDS, "a")).isNull();
       assertThat(walk(snapshot, RECORDS, KeyRange.ALL, false)).isEmpty();
+    }
+  }
+
+  @Test
+  void aReaderThatHasWaitedForTheMemoryOfLargeValuesGoesOn() throws IOException {
+    String large = "x".repeat(1 << 20);
+    try (StableStore store = open()) {
+      store.flush(
+          new Rows().put(RECORDS, "a", large).put(RECORDS, "b", "1").put(RECORDS, "c", large),
+          at(5));
+      LargeBuffers.setGate((bytes, beforeWaiting) -> beforeWaiting.run());
+      try (StableSnapshot snapshot = store.snapshot()) {
+        assertThat(get(snapshot, RECORDS, "c")).isEqualTo(large);
+        assertThat(walk(snapshot, RECORDS, KeyRange.ALL, false).replace(large, "L"))
+            .isEqualTo("aL b1 cL ");
+        assertThat(walk(snapshot, RECORDS, KeyRange.ALL, true).replace(large, "L"))
+            .isEqualTo("cL b1 aL ");
+      } finally {
+        LargeBuffers.setGate(null);
+      }
     }
   }
 

@@ -34,7 +34,7 @@ public record NodeMemory(
         node,
         clients,
         clients.child("connections", shares.connections()),
-        clients.child("operations", shares.operations()),
+        clients.child("operations", shares.operations()).letWait(),
         clients.child("cursors", shares.cursors()),
         clients.child("transactions", shares.transactions()),
         node.child("reserve", shares.reserve()));

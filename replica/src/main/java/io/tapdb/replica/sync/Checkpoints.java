@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.searchindex.SearchCheckpoint;
 import io.tapdb.engine.searchindex.SearchFileName;
 import io.tapdb.engine.store.Checkpoint;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogDamagedException;
@@ -22,7 +23,6 @@ import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.Workers;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -258,9 +258,9 @@ public final class Checkpoints {
   /** Reads a chunk of a file. */
   public byte[] read(long id, CheckpointRequests.Part part) throws IOException {
     Checkpoint files = having(id, part.file());
-    byte[] content = new byte[part.bytes()];
+    byte[] content = LargeBuffers.allocate(part.bytes());
     int read = read(files, part.file(), part.offset(), content, content.length);
-    return read == content.length ? content : Arrays.copyOf(content, read);
+    return read == content.length ? content : LargeBuffers.copyOf(content, read);
   }
 
   /** The checksum of a chunk of a file. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.sync;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -23,7 +24,7 @@ final class ChunkDigest {
   /** The checksum of that part, or of what exists of it. */
   static byte[] of(CheckpointRequests.Part part, Reader file) throws IOException {
     MessageDigest digest = sha256();
-    byte[] buffer = new byte[Math.min(BUFFER_BYTES, part.bytes())];
+    byte[] buffer = LargeBuffers.allocate(Math.min(BUFFER_BYTES, part.bytes()));
     long end = part.offset() + part.bytes();
     int read = 1;
     for (long at = part.offset(); at < end && read > 0; at += read) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.sync;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 
 /**
@@ -28,7 +29,7 @@ final class EntryRing {
     this.starts = new int[entries];
     this.lengths = new int[entries];
     this.referenced = new byte[entries][];
-    this.copied = new byte[bytes];
+    this.copied = LargeBuffers.allocate(bytes);
   }
 
   int size() {
@@ -97,7 +98,7 @@ final class EntryRing {
     int slot = slot(index);
     byte[] entry = referenced[slot];
     if (entry == null) {
-      entry = new byte[lengths[slot]];
+      entry = LargeBuffers.allocate(lengths[slot]);
       int first = Math.min(entry.length, copied.length - starts[slot]);
       System.arraycopy(copied, starts[slot], entry, 0, first);
       System.arraycopy(copied, 0, entry, first, entry.length - first);

@@ -129,7 +129,7 @@ final class OplogReader {
     long bytes = 0;
     while (entries.size() < portion.count() && bytes < portion.bytes() && cursor.next()) {
       entries.add(new RawEntry(cursor.opTime(), cursor.entry()));
-      bytes += cursor.entry().length;
+      bytes += cursor.entryBytes();
     }
     return entries;
   }

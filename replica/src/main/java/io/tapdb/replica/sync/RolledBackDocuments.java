@@ -80,7 +80,7 @@ final class RolledBackDocuments implements RolledBackWrites.Sink {
       }
 
       @Override
-      public byte[] entry() {
+      public byte[] entry() throws IOException {
         return cursor.entry();
       }
     };

@@ -51,7 +51,7 @@ record UnappliedEntries(NodeData data, Executor loop, Consumer<Throwable> onFaul
       long bytes = 0;
       while (entries.size() < MAX_ENTRIES && bytes < MAX_BYTES && cursor.next()) {
         entries.add(new ParsedLogEntry(cursor.opTime(), cursor.entry()));
-        bytes += cursor.entry().length;
+        bytes += cursor.entryBytes();
       }
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -3,6 +3,7 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -66,7 +67,7 @@ final class WireReader {
   }
 
   byte[] bytes() throws WireFault {
-    byte[] read = new byte[count(1)];
+    byte[] read = LargeBuffers.allocate(count(1));
     try {
       bytes.get(read);
     } catch (BufferUnderflowException tooShort) {

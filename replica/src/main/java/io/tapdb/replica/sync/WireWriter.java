@@ -3,6 +3,7 @@ package io.tapdb.replica.sync;
 
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ final class WireWriter {
   private final ByteBuffer bytes;
 
   WireWriter(int size) {
-    this.bytes = ByteBuffer.allocate(size);
+    this.bytes = ByteBuffer.wrap(LargeBuffers.allocate(size));
   }
 
   WireWriter put(byte value) {

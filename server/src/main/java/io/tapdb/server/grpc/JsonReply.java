@@ -4,6 +4,7 @@ package io.tapdb.server.grpc;
 import com.google.protobuf.ByteString;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.proto.v1.RunReply;
 import io.tapdb.server.port.ConnectionMemory;
 import java.io.BufferedWriter;
@@ -74,9 +75,13 @@ final class JsonReply {
         };
     try {
       Writer letters = new BufferedWriter(new OutputStreamWriter(charged, StandardCharsets.UTF_8));
-      Json.write(reply, letters);
-      letters.flush();
-      return RunReply.newBuilder().setJsonBytes(text.toByteString()).build();
+      return LargeBuffers.take(
+          reservedBytes,
+          () -> {
+            Json.write(reply, letters);
+            letters.flush();
+            return RunReply.newBuilder().setJsonBytes(text.toByteString()).build();
+          });
     } catch (ReservationRefused refused) {
       return null;
     } catch (IOException impossible) {

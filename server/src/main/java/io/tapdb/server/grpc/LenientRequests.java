@@ -17,6 +17,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.proto.v1.SessionRequest;
 import java.io.IOException;
@@ -133,7 +134,9 @@ final class LenientRequests {
         byte[] bytes = onlyShort ? message.readNBytes(SHORT_BYTES + 1) : bytesOf(message);
         return onlyShort && bytes.length > SHORT_BYTES
             ? marker
-            : strict.getMessageClass().cast(parser.parseFrom(bytes));
+            : strict
+                .getMessageClass()
+                .cast(LargeBuffers.take(bytes.length, () -> parser.parseFrom(bytes)));
       } catch (IOException malformed) {
         if (marker == null) {
           throw Status.INTERNAL
@@ -149,7 +152,7 @@ final class LenientRequests {
       if (!(message instanceof KnownLength)) {
         return message.readAllBytes();
       }
-      byte[] bytes = new byte[message.available()];
+      byte[] bytes = LargeBuffers.allocate(message.available());
       if (message.readNBytes(bytes, 0, bytes.length) < bytes.length) {
         throw new IOException("the message is shorter than it says");
       }

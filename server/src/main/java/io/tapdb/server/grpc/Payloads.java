@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.proto.v1.RunReply;
 import io.tapdb.proto.v1.RunRequest;
 import io.tapdb.replica.port.Limits;
@@ -26,12 +27,14 @@ final class Payloads {
 
   /** Length of the request's JSON; 0 if it is BSON. */
   static int jsonLength(RunRequest request) {
-    return isJson(request) ? request.getJsonBytes().size() : 0;
+    return isJson(request)
+        ? LargeBuffers.take(request.getSerializedSize(), request::getJsonBytes).size()
+        : 0;
   }
 
   /** About the number of array elements in the request's JSON: values without a name. */
   static int elements(RunRequest request) {
-    String json = request.getJson();
+    String json = LargeBuffers.take(request.getSerializedSize(), request::getJson);
     int count = 0;
     boolean inString = false;
     for (int at = 0; at < json.length(); at++) {

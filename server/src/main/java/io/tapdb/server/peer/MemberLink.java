@@ -4,6 +4,7 @@ package io.tapdb.server.peer;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -54,6 +55,7 @@ final class MemberLink implements AutoCloseable {
   private final PeerContext context;
   private final ManagedChannel channel;
   private final ReplicationStub stub;
+  private final MethodDescriptor<PeerRequest, PeerReply> callMethod;
   private final AtomicBoolean kept = new AtomicBoolean();
   private final AtomicBoolean skipsLogin = new AtomicBoolean();
   private final Set<SocketChannel> sockets = ConcurrentHashMap.newKeySet();
@@ -91,6 +93,7 @@ final class MemberLink implements AutoCloseable {
             .intercept(context.naming())
             .build();
     this.stub = ReplicationGrpc.newStub(channel);
+    this.callMethod = BytesMarshaller.call(context.threads().replyGate());
   }
 
   private SocketChannel newSocket() {
@@ -153,7 +156,7 @@ final class MemberLink implements AutoCloseable {
     CallOptions options =
         stub.getCallOptions().withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     ClientCalls.asyncUnaryCall(
-        channel.newCall(BytesMarshaller.CALL, options),
+        channel.newCall(callMethod, options),
         PeerRequest.newBuilder().setCommand(MessageBytes.wrap(command)).build(),
         deadline);
   }

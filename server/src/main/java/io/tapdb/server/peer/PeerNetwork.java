@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * The network between the members: connections from this node to others, and the service it offers
@@ -52,13 +53,20 @@ public final class PeerNetwork implements AutoCloseable {
     return peers;
   }
 
-  /** Connections to other sets, which {@link #cutOff} cuts too; closed by the caller. */
-  public LinkNetwork otherSets(LinkNetwork.Ways ways) {
+  /**
+   * Connections to other sets, which {@link #cutOff} cuts too; closed by the caller.
+   *
+   * @param replyGate throws unless there is room for a large reply of that size
+   */
+  public LinkNetwork otherSets(LinkNetwork.Ways ways, LongConsumer replyGate) {
     PeerContext context = peers.context();
     return new LinkNetwork(
         () ->
             new RemotePeers.Network(
-                new PeerThreads(onFault), partition, context.naming(), context.warnings()),
+                new PeerThreads(onFault, replyGate),
+                partition,
+                context.naming(),
+                context.warnings()),
         ways);
   }
 

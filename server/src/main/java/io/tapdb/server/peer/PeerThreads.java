@@ -11,6 +11,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The threads for traffic between members. They are separate from those that serve clients, so that
@@ -23,6 +24,7 @@ final class PeerThreads implements AutoCloseable {
   private static final int LISTENERS = 8;
 
   private final Consumer<Throwable> onFault;
+  private final LongConsumer replyGate;
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("peer-network", true), NioIoHandler.newFactory());
@@ -54,8 +56,23 @@ final class PeerThreads implements AutoCloseable {
    * @param onFault called with exceptions that escape a listener
    */
   PeerThreads(Consumer<Throwable> onFault) {
+    this(onFault, bytes -> {});
+  }
+
+  /**
+   * Threads for the traffic with other sets, which has no reserve of memory.
+   *
+   * @param replyGate throws unless there is room for a large reply of that size; its call then
+   *     fails
+   */
+  PeerThreads(Consumer<Throwable> onFault, LongConsumer replyGate) {
+    this.replyGate = replyGate;
     this.onFault = onFault;
     listeners.allowCoreThreadTimeOut(true);
+  }
+
+  LongConsumer replyGate() {
+    return replyGate;
   }
 
   EventLoopGroup loop() {

@@ -5,6 +5,7 @@ import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.tapdb.engine.admission.BufferQueue;
 import io.tapdb.replica.node.HeapCircuitBreaker;
 import io.tapdb.replica.port.Heap;
 import java.lang.management.ManagementFactory;
@@ -36,6 +37,8 @@ final class JvmHeap implements Heap {
       ManagementFactory.getMemoryPoolMXBeans().stream()
           .filter(pool -> pool.getType() == MemoryType.HEAP)
           .toList();
+  private final List<MemoryPoolMXBean> edens =
+      pools.stream().filter(pool -> pool.getName().contains("Eden")).toList();
   private final BlockingQueue<Notification> notifications = new LinkedBlockingQueue<>();
 
   /** The count of each collector after the last {@link #collect}, which outdates earlier ones. */
@@ -69,7 +72,7 @@ final class JvmHeap implements Heap {
   }
 
   /** Without {@link #collect}, the circuit breaker would take garbage for live data. */
-  private static boolean mayCollect() {
+  static boolean mayCollect() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     return vm != null && !Boolean.parseBoolean(vm.getVMOption("DisableExplicitGC").getValue());
   }
@@ -102,6 +105,17 @@ final class JvmHeap implements Heap {
   @Override
   public long usedBytes() {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+
+  /** What is in use now. Unlike the other methods, any thread may call this. */
+  BufferQueue.Usage usage() {
+    long used = usedBytes();
+    long young = 0;
+    for (MemoryPoolMXBean each : edens) {
+      // a full collection leaves there what the old generation cannot hold
+      young += each.getUsage().getUsed() - each.getCollectionUsage().getUsed();
+    }
+    return new BufferQueue.Usage(used, used - Math.clamp(young, 0, used));
   }
 
   @Override

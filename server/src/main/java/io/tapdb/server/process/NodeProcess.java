@@ -96,8 +96,10 @@ public final class NodeProcess implements AutoCloseable {
     // a guest leaves most processors to its host
     int processors = hosting.isGuest() ? 1 : Runtime.getRuntime().availableProcessors();
     ThreadCounts threads = ThreadCounts.of(processors, limits.workers(), hosting.heapBytes());
+    BufferGate gate = BufferGate.ofJvm();
     this.workers =
-        new NodeWorkers(threads.workers(), limits.workerQueue(), hosting.heapBytes(), this::fault);
+        new NodeWorkers(
+            threads.workers(), limits.workerQueue(), hosting.heapBytes(), gate, this::fault);
     OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
     this.port =
         new PortListener(MachineShare.portSettings(threads.loops(), connections, oplog, log));
@@ -105,7 +107,7 @@ public final class NodeProcess implements AutoCloseable {
     this.process =
         new RealProcess(
             options, addresses, arguments, log, port, security, network::reconnect, hosting);
-    this.otherSets = network.otherSets(ways);
+    this.otherSets = network.otherSets(ways, gate::admitAtOnce);
     this.node = openNode(options, oplog, limits);
     port.setConnectionListener(node.log());
     port.chargeTo(new ConnectionAccount(node.memory(), node.log(), System::nanoTime));

@@ -54,7 +54,7 @@ final class NodeWorkers implements Workers {
       int threads,
       int maxThreads,
       int queue,
-      RecordGate records,
+      BufferGate gate,
       Consumer<Throwable> onFault,
       NodeWorkers reserve) {
     // only short requests begin with more threads than processors: they come to read the disk
@@ -66,7 +66,7 @@ final class NodeWorkers implements Workers {
     Sharing ofBrief = reserve == null ? Sharing.NONE : Sharing.YIELDS;
     PoolFactory pools =
         (name, sizes, sharing) ->
-            new WorkerPool(prefix + name, sizes, sharing, state, records, queue, onFault);
+            new WorkerPool(prefix + name, sizes, sharing, state, gate, queue, onFault);
     this.requests = pools.create("worker-", new Sizes(few, threads, maxThreads), ofRequests);
     this.brief = pools.create("brief-", new Sizes(threads, threads, maxThreads), ofBrief);
     this.attempts = pools.create("brief-try-", new Sizes(few, threads, threads), ofBrief);
@@ -81,15 +81,16 @@ final class NodeWorkers implements Workers {
    * @param threads the usual number in each pool of clients
    * @param queue number of tasks that wait in a pool at which it refuses new requests
    */
-  NodeWorkers(int threads, int queue, long heapBytes, Consumer<Throwable> onFault) {
+  NodeWorkers(
+      int threads, int queue, long heapBytes, BufferGate gate, Consumer<Throwable> onFault) {
     this(
         "",
         threads,
         maxThreads(threads, heapBytes),
         queue,
-        new RecordGate(heapBytes),
+        gate,
         onFault,
-        reserveFor(threads, queue, onFault));
+        reserveFor(threads, queue, gate, onFault));
   }
 
   /** The size to which a pool of clients grows. */
@@ -98,10 +99,10 @@ final class NodeWorkers implements Workers {
     return Math.clamp(heapBytes / HEAP_BYTES_PER_THREAD, min, MAX_GROWTH * usual);
   }
 
-  private static NodeWorkers reserveFor(int threads, int queue, Consumer<Throwable> onFault) {
+  private static NodeWorkers reserveFor(
+      int threads, int queue, BufferGate gate, Consumer<Throwable> onFault) {
     int few = Math.ceilDiv(threads, CLIENT_THREADS_PER_RESERVED);
-    return new NodeWorkers(
-        "reserve-", few, MAX_GROWTH * few, queue, new RecordGate(Long.MAX_VALUE), onFault, null);
+    return new NodeWorkers("reserve-", few, MAX_GROWTH * few, queue, gate, onFault, null);
   }
 
   @Override

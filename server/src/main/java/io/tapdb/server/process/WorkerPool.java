@@ -40,7 +40,7 @@ public final class WorkerPool implements Workers {
   private final PoolGrowth.Sizes sizes;
   private final Sharing sharing;
   private final AdmissionState admission;
-  private final RecordGate records;
+  private final BufferGate gate;
   private final int queueLimit;
   private final Consumer<Throwable> onFault;
   private final AtomicLong looks = new AtomicLong();
@@ -68,7 +68,7 @@ public final class WorkerPool implements Workers {
         new PoolGrowth.Sizes(threads, threads, threads),
         Sharing.NONE,
         new AdmissionState(System.nanoTime()),
-        new RecordGate(Long.MAX_VALUE),
+        BufferGate.ofJvm(),
         queue,
         onFault);
   }
@@ -78,13 +78,13 @@ public final class WorkerPool implements Workers {
       PoolGrowth.Sizes sizes,
       Sharing sharing,
       AdmissionState admission,
-      RecordGate records,
+      BufferGate gate,
       int queueLimit,
       Consumer<Throwable> onFault) {
     this.sizes = sizes;
     this.sharing = sharing;
     this.admission = admission;
-    this.records = records;
+    this.gate = gate;
     this.onFault = onFault;
     this.queueLimit = queueLimit;
     this.queue = new RunQueue<>(sizes.first(), sizes.max());
@@ -256,8 +256,8 @@ public final class WorkerPool implements Workers {
     return looks.get();
   }
 
-  RecordGate records() {
-    return records;
+  BufferGate gate() {
+    return gate;
   }
 
   Sharing sharing() {

@@ -7,6 +7,8 @@ import io.tapdb.engine.admission.Demand;
 import io.tapdb.engine.admission.RunQueue;
 import io.tapdb.engine.admission.io.Preemption;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** A task of a {@link WorkerPool}. At its checkpoints it counts its service, and gives way. */
 final class WorkerTask implements Preemption.Scheduler {
@@ -32,8 +34,8 @@ final class WorkerTask implements Preemption.Scheduler {
   private long yieldNanos;
   private long turnNanos;
 
-  /** Whether it has had a lease for large records. It needs no second one. */
-  private boolean readsLargeRecords;
+  /** Null until it needs a large buffer. */
+  private BufferGate.Visitor visitor;
 
   WorkerTask(WorkerPool pool, Runnable work, long serviceNanos) {
     this.pool = pool;
@@ -76,8 +78,8 @@ final class WorkerTask implements Preemption.Scheduler {
       try {
         Preemption.run(this, work);
       } finally {
-        if (readsLargeRecords) {
-          pool.records().leave(this);
+        if (visitor != null) {
+          visitor.leave();
         }
       }
     }
@@ -135,17 +137,20 @@ final class WorkerTask implements Preemption.Scheduler {
   }
 
   @Override
-  public boolean tryRecordLease() {
-    readsLargeRecords = readsLargeRecords || pool.records().tryEnter(this);
-    return readsLargeRecords;
+  public void admit(long bytes, Supplier<Operation> request, Runnable beforeWaiting) {
+    if (visitor == null) {
+      visitor = pool.gate().visitor();
+    }
+    if (!visitor.ask(bytes)) {
+      pool.admission().bufferWaits.increment();
+      visitor.await(bytes, request.get(), beforeWaiting);
+    }
   }
 
   @Override
-  public void awaitRecordLease() {
-    if (!readsLargeRecords) {
-      readsLargeRecords = true;
-      pool.records().enter(this);
-    }
+  public boolean await(BooleanSupplier charge, Operation request) {
+    pool.admission().bufferWaits.increment();
+    return pool.gate().await(charge, request);
   }
 
   @Override

@@ -2,8 +2,8 @@
 package io.tapdb.server.wire;
 
 import com.github.luben.zstd.Zstd;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
@@ -71,15 +71,15 @@ enum Compression {
       try {
         deflater.setInput(message);
         deflater.finish();
-        byte[] packed = new byte[message.length / 2 + 64];
+        byte[] packed = LargeBuffers.allocate(message.length / 2 + 64);
         int size = 0;
         while (!deflater.finished()) {
           if (size == packed.length) {
-            packed = Arrays.copyOf(packed, 2 * size);
+            packed = LargeBuffers.copyOf(packed, 2 * size);
           }
           size += deflater.deflate(packed, size, packed.length - size);
         }
-        return Arrays.copyOf(packed, size);
+        return LargeBuffers.copyOf(packed, size);
       } finally {
         deflater.end();
       }

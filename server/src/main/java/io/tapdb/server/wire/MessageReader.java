@@ -3,6 +3,7 @@ package io.tapdb.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.tapdb.invariant.io.LargeBuffers;
 
 /** Parses messages into requests. */
 final class MessageReader {
@@ -67,9 +68,9 @@ final class MessageReader {
       throw new MalformedMessage("an OP_COMPRESSED of " + size + " bytes once it is unpacked");
     }
     Compression compression = Compression.of(message.getByte(at + 8));
-    byte[] packed = new byte[packedBytes];
+    byte[] packed = LargeBuffers.allocate(packedBytes);
     message.getBytes(at + COMPRESSED_PREFIX, packed);
-    byte[] whole = new byte[Header.BYTES + size];
+    byte[] whole = LargeBuffers.allocate(Header.BYTES + size);
     // the checksum inside was computed over the uncompressed message
     ByteBuf unpacked = Unpooled.wrappedBuffer(whole).writerIndex(0);
     int responseTo = message.getIntLE(message.readerIndex() + 8);

@@ -3,6 +3,7 @@ package io.tapdb.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -141,7 +142,7 @@ final class OpMsg {
 
   /** Copies the body with the sequences as its last fields. */
   private byte[] command(int from) {
-    byte[] command = new byte[size];
+    byte[] command = LargeBuffers.allocate(size);
     int length = message.getIntLE(body);
     message.getBytes(body, command, 0, length);
     if (sequences > 0) {

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
@@ -39,7 +40,7 @@ final class OpQuery {
     if (!namespace.endsWith(COMMANDS)) {
       return Request.refused(Header.id(message), compression, LegacyOpcodes.reply("OP_QUERY"));
     }
-    byte[] query = new byte[length];
+    byte[] query = LargeBuffers.allocate(length);
     message.getBytes(document, query);
     Doc command = command(query);
     String asked = String.valueOf(command.firstName());

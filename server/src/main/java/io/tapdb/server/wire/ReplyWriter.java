@@ -4,6 +4,7 @@ package io.tapdb.server.wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -92,7 +93,7 @@ final class ReplyWriter {
   private static ByteBuf compressed(
       ByteBufAllocator memory, Request request, int id, Doc reply, boolean moreToCome) {
     Request.Form form = request.form();
-    byte[] whole = new byte[prefix(form) + reply.length()];
+    byte[] whole = LargeBuffers.allocate(prefix(form) + reply.length());
     body(
         io.netty.buffer.Unpooled.wrappedBuffer(whole).writerIndex(0),
         form,

@@ -27,7 +27,7 @@ class BytesMarshallerTest {
   }
 
   private static PeerReply parse(byte[] message) {
-    return BytesMarshaller.CALL.parseResponse(new Received(message));
+    return BytesMarshaller.call(bytes -> {}).parseResponse(new Received(message));
   }
 
   @Test

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.engine.admission.RecordLeases;
 import io.tapdb.engine.admission.io.Preemption;
-import io.tapdb.testkit.Eventually;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 /** Tasks that do not end keep no other kind of task from a thread. */
 @Timeout(60)
 class NodeWorkersTest {
-  private final NodeWorkers workers = new NodeWorkers(2, 100, 1L << 30, Throwable::printStackTrace);
+  private final NodeWorkers workers =
+      new NodeWorkers(2, 100, 1L << 30, BufferGate.ofJvm(), Throwable::printStackTrace);
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   @AfterEach
@@ -41,23 +39,6 @@ class NodeWorkersTest {
       workers.admission().served(false, System.nanoTime());
       Preemption.checkpoint(operation);
     }
-  }
-
-  @Test
-  void tasksThatKeepLargeRecordsForLongLetOthersReadToo() {
-    NodeWorkers small = new NodeWorkers(8, 100, 256L << 20, Throwable::printStackTrace);
-    CountDownLatch read = new CountDownLatch(5);
-    for (int i = 0; i < 5; i++) {
-      small.tryExecuteShort(
-          () -> {
-            Preemption.beforeCopying(RecordLeases.LARGE_BYTES);
-            read.countDown();
-            end.join();
-          });
-    }
-    Eventually.until("all have read", () -> read.getCount() == 0);
-    end.complete(null);
-    assertThat(small.stop()).isTrue();
   }
 
   @Test

@@ -3,14 +3,16 @@ package io.tapdb.engine.admission.io;
 
 import io.tapdb.document.Operation;
 import io.tapdb.engine.admission.Demand;
-import io.tapdb.engine.admission.RecordLeases;
+import io.tapdb.invariant.io.LargeBuffers;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How running work reaches the scheduler of its thread. On threads without one, such as those of
  * replication and elections, nothing gives way.
  */
-public final class Preemption {
+public final class Preemption implements LargeBuffers.Gate {
   /** Schedules the task of one thread, which alone calls it. */
   public interface Scheduler {
     Demand demand();
@@ -21,13 +23,17 @@ public final class Preemption {
     /** Counts a long write, and whether it had to wait. */
     void countLongWrite(boolean deferred);
 
-    /** Whether the task may read large records now; if not, it calls {@link #awaitRecordLease}. */
-    default boolean tryRecordLease() {
-      return true;
-    }
+    /**
+     * Blocks until the heap has room for a large buffer, as {@link LargeBuffers.Gate#admit} does.
+     *
+     * @param request what may be interrupted or refused meanwhile
+     */
+    default void admit(long bytes, Supplier<Operation> request, Runnable beforeWaiting) {}
 
-    /** Blocks until the task may read large records, which takes a bounded time. */
-    default void awaitRecordLease() {}
+    /** Waits for room in an account, as {@link LargeBuffers#await} does. */
+    default boolean await(BooleanSupplier charge, Operation request) {
+      return false;
+    }
   }
 
   /** The time for which a thread has a scheduler. */
@@ -35,12 +41,16 @@ public final class Preemption {
     void exit();
   }
 
+  /** For {@link #serve}: work that cannot fail, and waits for memory as long as that helps. */
+  public static final Supplier<Operation> OWN_WORK = () -> Operation.UNSTOPPABLE;
+
   private static final int ENTRIES_PER_CHECKPOINT = 32;
 
   private static final ThreadLocal<@Nullable Preemption> CURRENT = new ThreadLocal<>();
 
   private final Scheduler scheduler;
   private int disabled;
+  private Supplier<Operation> served = OWN_WORK;
 
   private Preemption(Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -48,8 +58,13 @@ public final class Preemption {
 
   /** Puts this thread, which has no scheduler, under that one. */
   public static Scope enter(Scheduler scheduler) {
-    CURRENT.set(new Preemption(scheduler));
-    return () -> CURRENT.set(null);
+    Preemption entered = new Preemption(scheduler);
+    CURRENT.set(entered);
+    LargeBuffers.setGate(entered);
+    return () -> {
+      CURRENT.set(null);
+      LargeBuffers.setGate(null);
+    };
   }
 
   /** Runs a task on this thread under that scheduler. */
@@ -83,26 +98,38 @@ public final class Preemption {
     }
   }
 
-  /** Called before a record is copied to the heap; a large one waits for {@link RecordLeases}. */
-  public static void beforeCopying(int bytes) {
-    Scheduler scheduler = schedulerForCopy(bytes);
-    if (scheduler != null) {
-      scheduler.awaitRecordLease();
+  /**
+   * Runs a part of a request, so that a wait for a large buffer can end with an error of that
+   * request. The caller has to expect that error from any allocation.
+   *
+   * @param request asked when the thread has to wait
+   */
+  public static void serve(Supplier<Operation> request, Runnable part) {
+    Preemption current = CURRENT.get();
+    if (current == null) {
+      part.run();
+      return;
+    }
+    Supplier<Operation> before = current.served;
+    current.served = request;
+    try {
+      part.run();
+    } finally {
+      current.served = before;
     }
   }
 
-  /**
-   * For a record whose length is known only from its copy. If this returns false, the caller drops
-   * the copy, calls {@link #beforeCopying}, and reads the record again.
-   */
-  public static boolean mayKeep(int bytes) {
-    Scheduler scheduler = schedulerForCopy(bytes);
-    return scheduler == null || scheduler.tryRecordLease();
+  @Override
+  public void admit(long bytes, Runnable beforeWaiting) {
+    if (disabled == 0) {
+      scheduler.admit(bytes, served, beforeWaiting);
+    }
   }
 
-  private static @Nullable Scheduler schedulerForCopy(int bytes) {
-    Preemption current = bytes < RecordLeases.LARGE_BYTES ? null : CURRENT.get();
-    return current == null || current.disabled > 0 ? null : current.scheduler;
+  @Override
+  public boolean await(BooleanSupplier charge) {
+    Operation request = disabled == 0 ? served.get() : Operation.UNSTOPPABLE;
+    return request != Operation.UNSTOPPABLE && scheduler.await(charge, request);
   }
 
   /** See {@link Scheduler#countLongWrite}. */

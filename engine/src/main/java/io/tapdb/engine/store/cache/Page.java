@@ -4,6 +4,7 @@ package io.tapdb.engine.store.cache;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.invariant.Invariant;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 
@@ -210,7 +211,7 @@ final class Page {
 
   /** A copy of a stretch of its values, or {@link #GONE}. */
   byte[] value(Frames memory, int from, int to) {
-    byte[] value = from == to ? Keys.LEAST : new byte[to - from];
+    byte[] value = from == to ? Keys.LEAST : LargeBuffers.allocate(to - from);
     memory.read(frames, valuesAt() + from, value, 0, value.length);
     return isIntact() ? value : GONE;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.cache;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -51,11 +52,11 @@ final class Run {
   }
 
   byte[] key(int index) {
-    return Arrays.copyOfRange(keys, keyAt[index], keyAt[index + 1]);
+    return LargeBuffers.copyOfRange(keys, keyAt[index], keyAt[index + 1]);
   }
 
   byte[] value(int index) {
-    return Arrays.copyOfRange(values, valueAt[index], valueAt[index + 1]);
+    return LargeBuffers.copyOfRange(values, valueAt[index], valueAt[index + 1]);
   }
 
   int compare(int index, byte[] key) {
@@ -125,10 +126,10 @@ final class Run {
       valueAt = Arrays.copyOf(valueAt, keyAt.length);
     }
     if (keyBytes > keys.length) {
-      keys = Arrays.copyOf(keys, Math.max(keyBytes, 2 * keys.length));
+      keys = LargeBuffers.copyOf(keys, Math.max(keyBytes, 2 * keys.length));
     }
     if (valueBytes > values.length) {
-      values = Arrays.copyOf(values, Math.max(valueBytes, 2 * values.length));
+      values = LargeBuffers.copyOf(values, Math.max(valueBytes, 2 * values.length));
     }
   }
 

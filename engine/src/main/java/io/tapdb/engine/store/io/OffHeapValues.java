@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
-import io.tapdb.engine.admission.io.Preemption;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.DiskFullException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -87,7 +87,7 @@ final class OffHeapValues implements AutoCloseable {
   }
 
   private static byte[] unpack(long place) {
-    byte[] value = new byte[(int) (place >>> LENGTH_SHIFT) & LENGTH_MASK];
+    byte[] value = LargeBuffers.allocate((int) (place >>> LENGTH_SHIFT) & LENGTH_MASK);
     long packed = place & INLINE_MASK;
     for (int i = value.length - 1; i >= 0; i--) {
       value[i] = (byte) packed;
@@ -158,7 +158,7 @@ final class OffHeapValues implements AutoCloseable {
     try {
       for (int from = 0; from < value.length; from += SizeClasses.LARGEST) {
         int to = Math.min(from + SizeClasses.LARGEST, value.length);
-        list.putLong(store(Arrays.copyOfRange(value, from, to)));
+        list.putLong(store(LargeBuffers.copyOfRange(value, from, to)));
       }
       return PIECES | storeWhole(list.array());
     } catch (DiskFullException full) {
@@ -182,8 +182,7 @@ final class OffHeapValues implements AutoCloseable {
 
   private byte[] joined(ByteBuffer list) {
     int length = list.getInt();
-    Preemption.beforeCopying(length);
-    byte[] value = new byte[length];
+    byte[] value = LargeBuffers.allocate(length);
     int at = 0;
     while (list.hasRemaining()) {
       byte[] piece = load(list.getLong());

@@ -2,12 +2,12 @@
 package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.store.KeyRange;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.DiskFullException;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -21,7 +21,7 @@ final class RocksKeys {
   private RocksKeys() {}
 
   static byte[] key(int table, byte[] key) {
-    byte[] joined = new byte[PREFIX + key.length];
+    byte[] joined = LargeBuffers.allocate(PREFIX + key.length);
     INT.set(joined, 0, table);
     System.arraycopy(key, 0, joined, PREFIX, key.length);
     return joined;
@@ -51,7 +51,7 @@ final class RocksKeys {
   }
 
   static byte[] withoutPrefix(byte[] key) {
-    return Arrays.copyOfRange(key, PREFIX, key.length);
+    return LargeBuffers.copyOfRange(key, PREFIX, key.length);
   }
 
   static IOException toIoException(RocksDBException failure) {

@@ -2,12 +2,12 @@
 package io.tapdb.engine.store.io;
 
 import io.tapdb.document.WouldBlock;
-import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.PrefetchingScan;
 import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.Tables;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +28,12 @@ final class RocksSnapshot implements StableSnapshot {
   private static final int BUFFER_BYTES = 16 << 10;
 
   private static final int FIRST_BYTES = 256;
+
+  /** After a value of this size a scan closes its iterator, since it may pause for long. */
+  private static final int PINNED_BYTES = 1 << 20;
+
+  private static final ThreadLocal<byte[]> BUFFERS =
+      ThreadLocal.withInitial(() -> new byte[BUFFER_BYTES]);
 
   /** An iterator stops after so many deleted entries, so that it can be interrupted. */
   private static final int MAX_SKIPPED = 500;
@@ -73,23 +79,19 @@ final class RocksSnapshot implements StableSnapshot {
     return tables;
   }
 
+  /** RocksDB tells the length of a value only by reading it, so a long one is read twice. */
   @Override
-  @SuppressWarnings("UnusedVariable")
   public byte[] get(int table, byte[] key) {
-    byte[] value = read(table, key);
-    if (value == null || Preemption.mayKeep(value.length)) {
-      return value;
-    }
-    int length = value.length;
-    // interpreted code would keep the copy while it waits
-    value = null;
-    Preemption.beforeCopying(length);
-    return read(table, key);
-  }
-
-  private byte[] read(int table, byte[] key) {
+    byte[] whole = RocksKeys.key(table, key);
+    byte[] buffer = BUFFERS.get();
     try {
-      return db.get(options, RocksKeys.key(table, key));
+      int length = db.get(options, whole, buffer);
+      if (length <= buffer.length) {
+        return length == RocksDB.NOT_FOUND ? null : Arrays.copyOf(buffer, length);
+      }
+      byte[] value = LargeBuffers.allocate(length);
+      var unused = db.get(options, whole, value);
+      return value;
     } catch (RocksDBException failure) {
       throw new StoreDamagedException(failure);
     }
@@ -150,7 +152,11 @@ final class RocksSnapshot implements StableSnapshot {
     private final Slice low;
     private final Slice high;
     private final ReadOptions bounded;
-    private final RocksIterator iterator;
+    private RocksIterator iterator;
+
+    /** The key to come back to while the iterator is closed; otherwise null. */
+    private byte[] left;
+
     private boolean hasBegun;
     private boolean positioned;
     private Runnable whileSkipping = () -> {};
@@ -182,7 +188,9 @@ final class RocksSnapshot implements StableSnapshot {
 
     @Override
     public boolean next() {
-      if (!positioned) {
+      if (left != null) {
+        stepFromLeft();
+      } else if (!positioned) {
         step();
       }
       // stepping an iterator without an entry is undefined: at its end, or after an interruption
@@ -190,6 +198,18 @@ final class RocksSnapshot implements StableSnapshot {
       boolean found = iterator.isValid() || skipDeleted();
       positioned = !found;
       return found;
+    }
+
+    private void stepFromLeft() {
+      if (reverse) {
+        comeBack();
+        step();
+      } else {
+        // this spares the block of that key
+        byte[] after = Arrays.copyOf(left, left.length + 1);
+        reopen();
+        iterator.seek(after);
+      }
     }
 
     private void step() {
@@ -254,20 +274,57 @@ final class RocksSnapshot implements StableSnapshot {
 
     @Override
     public byte[] key() {
+      if (left != null) {
+        return RocksKeys.withoutPrefix(left);
+      }
       int length = iterator.key(buffer);
       return fitted(length)
           ? Arrays.copyOfRange(buffer, RocksKeys.PREFIX, length)
-          : RocksKeys.withoutPrefix(iterator.key());
+          : RocksKeys.withoutPrefix(LargeBuffers.take(length, iterator::key));
     }
 
     @Override
     public byte[] value() {
+      comeBack();
       int length = iterator.value(buffer);
       if (fitted(length)) {
         return Arrays.copyOf(buffer, length);
       }
-      Preemption.beforeCopying(length);
-      return iterator.value();
+      byte[] value = LargeBuffers.take(length, this::leave, () -> comeBack().value());
+      if (length >= PINNED_BYTES) {
+        leave();
+      }
+      return value;
+    }
+
+    /** Frees the blocks that the iterator pins in native memory, each as large as its values. */
+    private void leave() {
+      left = iterator.key();
+      iterator.close();
+    }
+
+    private void reopen() {
+      if (left != null) {
+        iterator = db.newIterator(bounded);
+        left = null;
+      }
+    }
+
+    private RocksIterator comeBack() {
+      byte[] key = left;
+      if (key != null) {
+        reopen();
+        if (reverse) {
+          iterator.seekForPrev(key);
+        } else {
+          iterator.seek(key);
+        }
+        // many newer versions may stop the seek, and then there is no value to read
+        if (!iterator.isValid() && !skipDeleted()) {
+          throw new IllegalStateException("a key has vanished from a snapshot");
+        }
+      }
+      return iterator;
     }
 
     /** Whether the buffer has taken all bytes; if not, it grows for the next ones. */
@@ -283,6 +340,7 @@ final class RocksSnapshot implements StableSnapshot {
 
     @Override
     public void seek(byte[] bound) {
+      reopen();
       byte[] target = RocksKeys.key(table, bound);
       if (reverse) {
         // the last entry before the bound, which is exclusive

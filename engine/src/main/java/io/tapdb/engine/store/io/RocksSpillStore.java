@@ -6,6 +6,7 @@ import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SpillStore;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.DiskFullException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,14 +136,14 @@ public final class RocksSpillStore implements SpillStore {
     if (value == null) {
       return new byte[] {REMOVED};
     }
-    byte[] marked = new byte[value.length + 1];
+    byte[] marked = LargeBuffers.allocate(value.length + 1);
     marked[0] = PRESENT;
     System.arraycopy(value, 0, marked, 1, value.length);
     return marked;
   }
 
   private static byte[] unmarked(byte[] marked) {
-    return marked[0] == REMOVED ? null : Arrays.copyOfRange(marked, 1, marked.length);
+    return marked[0] == REMOVED ? null : LargeBuffers.copyOfRange(marked, 1, marked.length);
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.invariant.io.LargeBuffers;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -38,7 +39,8 @@ final class VersionKeys {
     for (byte each : key) {
       zeros += each == 0 ? 1 : 0;
     }
-    ByteBuffer whole = ByteBuffer.allocate(PREFIX + key.length + zeros + END + more);
+    ByteBuffer whole =
+        ByteBuffer.wrap(LargeBuffers.allocate(PREFIX + key.length + zeros + END + more));
     whole.putInt(layer).putInt(table);
     for (byte each : key) {
       whole.put(each);
@@ -51,7 +53,7 @@ final class VersionKeys {
 
   /** The key that the version belongs to. */
   static byte[] key(byte[] version) {
-    byte[] key = new byte[version.length];
+    byte[] key = LargeBuffers.allocate(version.length);
     int size = 0;
     for (int at = PREFIX; at < version.length - END - Long.BYTES; at++) {
       key[size++] = version[at];
@@ -59,7 +61,7 @@ final class VersionKeys {
         at++;
       }
     }
-    return Arrays.copyOf(key, size);
+    return LargeBuffers.copyOf(key, size);
   }
 
   static long timestamp(byte[] version) {

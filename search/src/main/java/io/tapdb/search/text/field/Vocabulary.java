@@ -3,6 +3,7 @@ package io.tapdb.search.text.field;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.text.SearchError;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
@@ -50,7 +51,8 @@ final class Vocabulary {
       for (Field field : fields) {
         if (field.fieldType().tokenized()
             && field.fieldType().indexOptions() != IndexOptions.NONE) {
-          count(field);
+          String text = field.stringValue();
+          var unused = LargeBuffers.take(text == null ? 0 : text.length(), () -> count(field));
         }
       }
     } catch (TapdbException refused) {
@@ -61,7 +63,8 @@ final class Vocabulary {
     }
   }
 
-  private void count(Field field) {
+  /** Returns the number of terms so far. */
+  private int count(Field field) {
     int seed = field.name().hashCode();
     try (TokenStream tokens = field.tokenStream(analyzer, null)) {
       TermToBytesRefAttribute term = tokens.getAttribute(TermToBytesRefAttribute.class);
@@ -74,6 +77,7 @@ final class Vocabulary {
         seen.set(hash);
       }
       tokens.end();
+      return terms;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

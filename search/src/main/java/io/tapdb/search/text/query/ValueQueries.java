@@ -9,6 +9,7 @@ import io.tapdb.document.search.text.Operator;
 import io.tapdb.document.search.text.SearchPath;
 import io.tapdb.document.search.text.Shape;
 import io.tapdb.document.search.text.ValueKind;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.search.terms.KeyRange;
 import io.tapdb.search.text.field.Geometries;
 import io.tapdb.search.text.field.Keys;
@@ -122,7 +123,12 @@ public final class ValueQueries {
   /** Charges a query of any size, for which Lucene sorts so many values or corners. */
   private Query built(int values, long bytes, Supplier<Query> query) {
     fields.cost().keep(bytes);
-    return fields.cost().meter().call((long) WORK_OF_VALUE * values, query);
+    // a long call runs on another thread, which has no gate
+    LargeBuffers.admit(bytes);
+    return fields
+        .cost()
+        .meter()
+        .call((long) WORK_OF_VALUE * values, () -> LargeBuffers.take(bytes, query::get));
   }
 
   private Query ofShape(Shape shape, Supplier<Query> query) {

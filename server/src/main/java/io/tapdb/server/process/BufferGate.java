@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.server.process;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.tapdb.document.Operation;
+import io.tapdb.engine.admission.BufferQueue;
+import io.tapdb.engine.admission.HeapShortage;
+import io.tapdb.engine.admission.ShortOperation;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Where the threads of a node wait until the {@link BufferQueue} gives them room. Thread-safe. */
+final class BufferGate {
+  /** How often a waiting task checks whether its operation was interrupted. */
+  private static final long CHECK_NANOS = 20_000_000;
+
+  /** An account that stays full for so long is held by work that will not end soon. */
+  private static final long ACCOUNT_NANOS = 10_000_000_000L;
+
+  private final Supplier<BufferQueue.Usage> usage;
+  private final LongSupplier collect;
+  private final LongSupplier nanos;
+
+  @GuardedBy("this")
+  private final BufferQueue queue;
+
+  @GuardedBy("this")
+  private boolean collecting;
+
+  /**
+   * The gate of a heap.
+   *
+   * @param collect runs a full collection, and returns what it leaves; one thread at a time
+   */
+  BufferGate(
+      long heapBytes, Supplier<BufferQueue.Usage> usage, LongSupplier collect, LongSupplier nanos) {
+    this.usage = usage;
+    this.collect = collect;
+    this.nanos = nanos;
+    this.queue = new BufferQueue(heapBytes, nanos.getAsLong());
+  }
+
+  /** The gate of this JVM's heap. It is open if garbage cannot be told from live data. */
+  static BufferGate ofJvm() {
+    JvmHeap heap = new JvmHeap();
+    long limit = JvmHeap.mayCollect() ? heap.maxBytes() : Long.MAX_VALUE;
+    return new BufferGate(limit, heap::usage, heap::collect, System::nanoTime);
+  }
+
+  /** A visitor for the task of this thread. */
+  Visitor visitor() {
+    return new Visitor();
+  }
+
+  /**
+   * Admits one buffer on a thread that must not wait.
+   *
+   * @throws io.tapdb.document.TapdbException if there is no room
+   */
+  void admitAtOnce(long bytes) {
+    // its lease is left to expire
+    Visitor once = new Visitor();
+    if (!once.ask(bytes)) {
+      collectIfWanted();
+      if (!once.withdraw()) {
+        throw HeapShortage.refusal(bytes);
+      }
+    }
+  }
+
+  /** Waits for a charge to an account to succeed; false if it does not. */
+  boolean await(BooleanSupplier charge, Operation request) {
+    ShortOperation.requireTimeIfLimited(request);
+    long begun = nanos.getAsLong();
+    while (nanos.getAsLong() - begun < ACCOUNT_NANOS && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(this, CHECK_NANOS);
+      request.checkForInterrupt();
+      if (charge.getAsBoolean()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @GuardedBy("this")
+  private void advance() {
+    for (BufferQueue.Task each : queue.advance(usage.get(), nanos.getAsLong())) {
+      ((Visitor) each).wake();
+    }
+  }
+
+  private void collectIfWanted() {
+    long begun = nanos.getAsLong();
+    synchronized (this) {
+      advance();
+      if (collecting || !queue.wantsCollection(usage.get(), begun)) {
+        return;
+      }
+      collecting = true;
+    }
+    long left = collect.getAsLong();
+    synchronized (this) {
+      collecting = false;
+      queue.collected(left, begun, nanos.getAsLong());
+      advance();
+    }
+  }
+
+  /** One task, on the thread that runs it. */
+  final class Visitor extends BufferQueue.Task {
+    private final Thread thread = Thread.currentThread();
+
+    /** Whether it has room for the buffer; if not, it has to {@link #await} that next. */
+    boolean ask(long bytes) {
+      synchronized (BufferGate.this) {
+        if (!queue.ask(this, bytes, usage.get(), nanos.getAsLong())) {
+          advance();
+        }
+        return !queue.isWaiting(this);
+      }
+    }
+
+    /**
+     * Waits for the room that it has asked for.
+     *
+     * @param request that is interrupted or refused here; {@link Operation#UNSTOPPABLE} for work
+     *     that goes on in the end, with or without room
+     */
+    void await(long bytes, Operation request, Runnable beforeWaiting) {
+      try {
+        ShortOperation.requireTimeIfLimited(request);
+        beforeWaiting.run();
+        while (isWaiting(bytes, request != Operation.UNSTOPPABLE)) {
+          request.checkForInterrupt();
+          LockSupport.parkNanos(this, CHECK_NANOS);
+        }
+      } finally {
+        var unused = withdraw();
+      }
+    }
+
+    private boolean isWaiting(long bytes, boolean refusable) {
+      if (isFirst()) {
+        collectIfWanted();
+      }
+      synchronized (BufferGate.this) {
+        long now = nanos.getAsLong();
+        if (queue.isWaiting(this) && (queue.waitsInVain(this, now) || thread.isInterrupted())) {
+          if (refusable) {
+            throw HeapShortage.refusal(bytes);
+          }
+          queue.admitAnyway(this, now);
+        }
+        return queue.isWaiting(this);
+      }
+    }
+
+    private boolean isFirst() {
+      synchronized (BufferGate.this) {
+        return queue.isFirst(this);
+      }
+    }
+
+    /** Returns whether it has got its room before. */
+    private boolean withdraw() {
+      synchronized (BufferGate.this) {
+        boolean admitted = !queue.isWaiting(this);
+        queue.withdraw(this);
+        return admitted;
+      }
+    }
+
+    private void wake() {
+      if (!thread.equals(Thread.currentThread())) {
+        LockSupport.unpark(thread);
+      }
+    }
+
+    /** Called when the task has ended. */
+    void leave() {
+      synchronized (BufferGate.this) {
+        queue.ended(this, nanos.getAsLong());
+        advance();
+      }
+    }
+  }
+}
