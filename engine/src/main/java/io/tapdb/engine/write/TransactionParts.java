@@ -5,6 +5,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.oplog.OpTime;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,11 @@ import java.util.List;
  */
 public final class TransactionParts {
   private static final int MAX_BYTES = 16 << 20;
+
+  /** Room for the name of an operation in its array, and for the other fields of a part. */
+  private static final int ELEMENT_BYTES = 8;
+
+  private static final int FRAME_BYTES = 1024;
 
   private TransactionParts() {}
 
@@ -32,7 +38,10 @@ public final class TransactionParts {
     return parts;
   }
 
-  /** The parts of an entry in order; only the entry itself for nearly all. */
+  /**
+   * The parts of an entry in order; only the entry itself for nearly all. Each is copied when it is
+   * taken from the list.
+   */
   public static List<Doc> of(Doc entry) {
     if (entry.length() <= MAX_BYTES || !new ParsedLogEntry(OpTime.NULL, entry).isTransaction()) {
       return List.of(entry);
@@ -49,21 +58,28 @@ public final class TransactionParts {
       groups.getLast().add(operation);
       bytes += size;
     }
-    List<Doc> parts = new ArrayList<>();
-    int operations = 0;
-    for (int i = 0; i < groups.size(); i++) {
-      operations += groups.get(i).size();
-      parts.add(
-          part(entry, groups.get(i), i, i == groups.size() - 1 ? operations : 0, groups.size()));
-    }
-    return parts;
+    return new AbstractList<>() {
+      @Override
+      public Doc get(int index) {
+        int count = index == size() - 1 ? groups.stream().mapToInt(List::size).sum() : 0;
+        return part(entry, groups.get(index), index, count, size());
+      }
+
+      @Override
+      public int size() {
+        return groups.size();
+      }
+    };
   }
 
   private static Doc part(Doc entry, List<Doc> operations, int index, int count, int parts) {
     long last = entry.get("ts").int64();
     long timestamp = last - parts + 1 + index;
     long term = entry.get("t").int64();
-    DocWriter part = new DocWriter();
+    DocWriter part =
+        new DocWriter(
+            operations.stream().mapToInt(each -> each.length() + ELEMENT_BYTES).sum()
+                + FRAME_BYTES);
     FieldCursor field = entry.fields();
     while (field.next()) {
       switch (field.name()) {

@@ -8,9 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.oplog.EntriesDroppedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.List;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
@@ -38,14 +36,21 @@ final class ChangeRows implements Rows {
   /** Whether an entry has been read, so that the reader's position is one that lasts. */
   private boolean begun;
 
-  private Iterator<Change> changes = List.<Change>of().iterator();
-  private int entryBytes;
+  /** Null between two entries. */
+  private Changes changes;
+
+  /** Null unless a batch has ended within a large entry. */
+  private Bookmark bookmark;
+
   private AtomicInteger fanOut = new AtomicInteger();
   private boolean isCounted;
   private Change ending;
   private boolean ended;
   private int entries;
   private boolean atEnd;
+
+  /** A place in a large entry. The entry is read again if the collector has taken it meanwhile. */
+  private record Bookmark(long timestamp, int position, WeakReference<Changes> changes) {}
 
   /**
    * Creates the rows.
@@ -74,6 +79,14 @@ final class ChangeRows implements Rows {
   void begin(TokenForm tokens) {
     form = tokens;
     entries = 0;
+    if (bookmark != null && reader.at() == bookmark.timestamp()) {
+      changes = bookmark.changes().get();
+      if (changes == null) {
+        reader.unread();
+      } else {
+        bookmark = null;
+      }
+    }
   }
 
   /** Everything up to there has been seen. */
@@ -130,13 +143,15 @@ final class ChangeRows implements Rows {
       if (ending != null) {
         return end();
       }
-      if (changes.hasNext()) {
-        Change change = changes.next();
-        if (isShown(change)) {
-          return shown(lookup.complete(change, operation), change.token());
+      Change change = changes == null ? null : changes.next();
+      if (change == null) {
+        if (!hasNextEntry()) {
+          return null;
         }
-      } else if (!hasNextEntry()) {
-        return null;
+      } else if (isShown(change)) {
+        return shown(lookup.complete(change, operation), change.token());
+      } else if (changes.position() % CHECK_EVERY == 0) {
+        operation.checkForInterrupt();
       }
     }
     return null;
@@ -172,6 +187,7 @@ final class ChangeRows implements Rows {
   }
 
   private boolean hasNextEntry() {
+    changes = null;
     if (++entries % CHECK_EVERY == 0) {
       operation.checkForInterrupt();
     }
@@ -188,8 +204,11 @@ final class ChangeRows implements Rows {
       throw StreamErrors.historyLost(request.from());
     }
     checked = true;
-    changes = entry.changes().iterator();
-    entryBytes = entry.entry().length();
+    changes = entry.changes();
+    if (bookmark != null && bookmark.timestamp() == timestamp) {
+      changes.skipTo(bookmark.position());
+    }
+    bookmark = null;
     isCounted &= fanOut.equals(entry.fanOut());
     fanOut = entry.fanOut();
     return true;
@@ -223,16 +242,21 @@ final class ChangeRows implements Rows {
 
   /** Frees what the next request can find again. */
   void detach() {
-    if (!changes.hasNext() || reader.unread()) {
-      changes = Collections.emptyIterator();
-      entryBytes = 0;
+    if (changes == null || changes.hasEnded()) {
+      changes = null;
+    } else if (changes.entry().isLarge()) {
+      bookmark = new Bookmark(reader.at(), changes.position(), new WeakReference<>(changes));
+      changes = null;
+    } else if (reader.isInWindow()) {
+      reader.unread();
+      changes = null;
     }
     reader.detach();
   }
 
   /** The size of the entry that it keeps for the next events. */
   long heldBytes() {
-    return entryBytes;
+    return changes == null ? 0 : changes.entry().entry().length();
   }
 
   @Override

@@ -64,7 +64,7 @@ public final class ChangeStreams {
     StreamRequest request = withStableFirstToken(requested);
     // only the first token moves back; reading from there would deliver writes made before the
     // request
-    OplogTail.Reader reader = tail.open(readAfter(requested));
+    OplogTail.Reader reader = tail.open(readAfter(requested), requested.scope());
     // the first batch does not wait, and clients expect their acknowledged writes in it
     reader.demandStable();
     // the callback creates both, because they need the operation of the pipeline

@@ -14,10 +14,19 @@ import java.io.IOException;
 final class DiskEntries {
   private final Oplog oplog;
   private final StreamRules rules;
+  private final Loader loader;
   private long at;
   private OplogCursor cursor;
 
-  DiskEntries(Oplog oplog, long after, StreamRules rules) {
+  /** Makes an entry of what a cursor is at. */
+  interface Loader {
+    Loader WHOLE = cursor -> new StableEntry(cursor.opTime(), cursor.entry());
+
+    StableEntry load(OplogCursor cursor) throws IOException;
+  }
+
+  DiskEntries(Oplog oplog, long after, StreamRules rules, Loader loader) {
+    this.loader = loader;
     this.oplog = oplog;
     this.at = after;
     this.rules = rules;
@@ -56,8 +65,9 @@ final class DiskEntries {
     }
     while (cursor.next() && Long.compareUnsigned(cursor.opTime().timestamp(), stable) <= 0) {
       if (Long.compareUnsigned(cursor.opTime().timestamp(), at) > 0) {
+        StableEntry entry = loader.load(cursor);
         at = cursor.opTime().timestamp();
-        return new StableEntry(cursor.opTime(), cursor.entry());
+        return entry;
       }
     }
     cursor = null;

@@ -37,6 +37,7 @@ public final class OplogTail {
   private final AtomicInteger due = new AtomicInteger();
 
   private final ScopeWaiters waiters = new ScopeWaiters();
+  private final LargeEntries largeEntries = new LargeEntries();
   private final Runnable onDurable = this::moved;
   private volatile Runnable onRead = () -> {};
   private boolean standalone;
@@ -140,7 +141,7 @@ public final class OplogTail {
     from = last;
     window.clear();
     bytes = 0;
-    source = new DiskEntries(data.oplog(), last, rules);
+    source = new DiskEntries(data.oplog(), last, rules, DiskEntries.Loader.WHOLE);
     // more may have become stable while there was no source
     readSoon();
   }
@@ -200,12 +201,21 @@ public final class OplogTail {
    * Begins to read after a timestamp. The reader is used by one thread at a time, inside {@link
    * NodeData#use}, and must be closed.
    */
-  public synchronized Reader open(long timestamp) {
+  public Reader open(long timestamp) {
+    return open(timestamp, DiskEntries.Loader.WHOLE);
+  }
+
+  /** The same for a stream, which may get large entries outside its scope without their content. */
+  Reader open(long timestamp, StreamScope scope) {
+    return open(timestamp, cursor -> largeEntries.read(cursor, scope));
+  }
+
+  private synchronized Reader open(long timestamp, DiskEntries.Loader loader) {
     readers++;
     if (source == null || !source.isOf(data.oplog())) {
       restart();
     }
-    return new Reader(timestamp);
+    return new Reader(timestamp, loader);
   }
 
   private synchronized void closed() {
@@ -218,12 +228,14 @@ public final class OplogTail {
 
   /** Reads stable entries in order: from memory if they are there, otherwise from disk. */
   public final class Reader implements AutoCloseable {
+    private final DiskEntries.Loader loader;
     private long at;
     private long demanded;
     private DiskEntries own;
     private boolean closed;
 
-    private Reader(long timestamp) {
+    private Reader(long timestamp, DiskEntries.Loader loader) {
+      this.loader = loader;
       this.at = timestamp;
     }
 
@@ -262,7 +274,7 @@ public final class OplogTail {
         return next.getValue();
       }
       if (own == null || !own.isOf(data.oplog())) {
-        own = new DiskEntries(data.oplog(), at, rules);
+        own = new DiskEntries(data.oplog(), at, rules, loader);
       }
       StableEntry read = own.next(stable());
       if (read != null) {
@@ -271,17 +283,18 @@ public final class OplogTail {
       return read;
     }
 
-    /** Steps back before the last entry if the tail has that in memory; returns whether it did. */
-    boolean unread() {
-      if (!window.containsKey(at)) {
-        return false;
-      }
-      at--;
-      own = null;
-      return true;
+    /** Whether the tail has the last entry in memory. */
+    boolean isInWindow() {
+      return window.containsKey(at);
     }
 
-    /** Frees its buffers for files, which are as large as the largest entry, before a pause. */
+    /** Steps back before the last entry. */
+    void unread() {
+      at--;
+      own = null;
+    }
+
+    /** Frees its buffer for files before a pause. */
     public void detach() {
       own = null;
     }

@@ -73,7 +73,8 @@ final class ScopeWaiters {
     if (waiting.isEmpty()) {
       return;
     }
-    for (Change change : entry.changes()) {
+    Changes changes = entry.changes();
+    for (Change change = changes.next(); change != null; change = changes.next()) {
       offerAt(change.namespace(), change, before);
       if (change.target() != null) {
         offerAt(change.target(), change, before);

@@ -7,6 +7,7 @@ import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -16,8 +17,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Reads oplog entries as documents, forwards or backwards. */
 public abstract class OplogRows implements Rows {
@@ -41,6 +44,31 @@ public abstract class OplogRows implements Rows {
   /** Entries from new to old. */
   public static Rows backward(Oplog oplog, OplogBounds bounds, Operation operation) {
     return new Backward(oplog, bounds, operation);
+  }
+
+  /** A row that has been read, or that of a large entry, which is made only when it is due. */
+  interface Row {
+    Doc get() throws IOException;
+  }
+
+  /** Adds the rows of the entry that the cursor is at, and returns how many bytes they keep. */
+  final long addRows(OplogCursor at, Collection<Row> rows) throws IOException {
+    List<Doc> shown = ShownEntries.of(at.entry());
+    if (at.entryBytes() < LargeBuffers.MIN_BYTES) {
+      shown.forEach(row -> rows.add(() -> row));
+      return at.entryBytes();
+    }
+    OpTime opTime = at.opTime();
+    IntStream.range(0, shown.size()).forEach(index -> rows.add(() -> rowOf(opTime, index)));
+    return 0;
+  }
+
+  private Doc rowOf(OpTime opTime, int index) throws IOException {
+    byte[] entry = oplog.entry(opTime);
+    if (entry == null) {
+      throw lost();
+    }
+    return ShownEntries.of(entry).get(index);
   }
 
   abstract Doc read() throws IOException;
@@ -77,7 +105,7 @@ public abstract class OplogRows implements Rows {
   }
 
   private static final class Forward extends OplogRows {
-    private final Deque<Doc> parts = new ArrayDeque<>();
+    private final Deque<Row> parts = new ArrayDeque<>();
     private OplogCursor entries;
     private long position;
     private boolean passed;
@@ -95,7 +123,7 @@ public abstract class OplogRows implements Rows {
       }
       while (true) {
         while (!parts.isEmpty()) {
-          Doc part = parts.remove();
+          Doc part = parts.remove().get();
           long timestamp = part.get("ts").int64();
           if (!bounds.isAfter(timestamp) && !bounds.isBefore(timestamp)) {
             return part;
@@ -109,9 +137,7 @@ public abstract class OplogRows implements Rows {
         if (bounds.isAfter(position)) {
           operation.checkForInterrupt();
         } else {
-          // the parts of a transaction are copies
-          memory.resize(entries.heldBytes() + entries.entry().length);
-          parts.addAll(ShownEntries.of(entries.entry()));
+          memory.resize(entries.heldBytes() + addRows(entries, parts));
         }
       }
     }
@@ -127,7 +153,7 @@ public abstract class OplogRows implements Rows {
    * entries from there on forwards.
    */
   private static final class Backward extends OplogRows {
-    private final List<Doc> read = new ArrayList<>();
+    private final List<Row> read = new ArrayList<>();
     private long end;
     private boolean first = true;
 
@@ -138,18 +164,28 @@ public abstract class OplogRows implements Rows {
 
     @Override
     Doc read() throws IOException {
+      while (hasMore()) {
+        Doc row = read.removeLast().get();
+        if (!bounds.isAfter(row.get("ts").int64())) {
+          return row;
+        }
+      }
+      return null;
+    }
+
+    private boolean hasMore() throws IOException {
       while (read.isEmpty()) {
         operation.checkForInterrupt();
         OpTime mark = bounds.isAfter(end) ? null : oplog.indexedBefore(end);
         if (mark == null && !first) {
-          return null;
+          return false;
         }
         between(mark == null ? end : mark.timestamp());
         if (mark == null && read.isEmpty()) {
-          return null;
+          return false;
         }
       }
-      return read.removeLast();
+      return true;
     }
 
     /**
@@ -166,12 +202,7 @@ public abstract class OplogRows implements Rows {
           break;
         }
         if (Long.compareUnsigned(timestamp, mark) >= 0 && !bounds.isAfter(timestamp)) {
-          memory.add(entries.entry().length);
-          for (Doc part : ShownEntries.of(entries.entry())) {
-            if (!bounds.isAfter(part.get("ts").int64())) {
-              read.add(part);
-            }
-          }
+          memory.add(addRows(entries, read));
         }
       }
       first = false;

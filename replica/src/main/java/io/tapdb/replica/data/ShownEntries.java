@@ -12,6 +12,7 @@ import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.write.PlanBuilder;
 import io.tapdb.engine.write.TransactionParts;
 import io.tapdb.replica.identity.Identity;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -33,15 +34,28 @@ final class ShownEntries {
 
   private ShownEntries() {}
 
-  /** The rows for a logged entry: one, unless it has taken several timestamps. */
+  /**
+   * The rows for a logged entry: one, unless it has taken several timestamps. Those of a write are
+   * made when they are taken from the list.
+   */
   static List<Doc> of(byte[] logged) {
     Doc entry = new Doc(logged);
     if (isDefinition(entry)) {
       return ofDefinition(IdleOptions.putBack(entry));
     }
-    return TransactionParts.of(entry).stream()
-        .map(part -> withUser(isCommand(part) ? transaction(part) : write(part)))
-        .toList();
+    List<Doc> parts = TransactionParts.of(entry);
+    return new AbstractList<>() {
+      @Override
+      public Doc get(int index) {
+        Doc part = parts.get(index);
+        return withUser(isCommand(part) ? transaction(part) : write(part));
+      }
+
+      @Override
+      public int size() {
+        return parts.size();
+      }
+    };
   }
 
   private static boolean isCommand(Doc logged) {
@@ -82,6 +96,9 @@ final class ShownEntries {
 
   private static Doc transaction(Doc logged) {
     Doc command = logged.get("o").doc();
+    if (isShownAsLogged(command.get(OPERATIONS).doc())) {
+      return logged;
+    }
     DocWriter all = DocWriter.array(command.length(), 0);
     FieldCursor each = command.get(OPERATIONS).doc().fields();
     while (each.next()) {
@@ -96,9 +113,24 @@ final class ShownEntries {
         logged, "o", Value.of(DocEdits.with(command, OPERATIONS, all.buildArray())));
   }
 
+  private static boolean isShownAsLogged(Doc operations) {
+    FieldCursor each = operations.fields();
+    while (each.next()) {
+      Doc operation = each.value().doc();
+      if (isCommand(operation) || isSystem(operation.get("ns").string())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isSystem(String namespace) {
+    return namespace.contains(".system.");
+  }
+
   private static Doc write(Doc logged) {
     String name = logged.get("ns").string();
-    if (!name.contains(".system.")) {
+    if (!isSystem(name)) {
       return logged;
     }
     Namespace namespace = Namespace.parse(name);
