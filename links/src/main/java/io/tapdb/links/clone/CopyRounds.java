@@ -133,7 +133,8 @@ final class CopyRounds {
         reached.isCopied() && Long.compareUnsigned(reached.after().timestamp(), exactFrom) >= 0;
     OriginBatch batch = Batches.of(new LinkPosition(asked.after(), asked.copied()), message, true);
     isWriting = true;
-    if (!isLast) {
+    // the memory of a large round is reserved until the next request
+    if (!isLast && !message.isLarge()) {
       ask(reached);
     }
     owner.reshape(message.collection(), () -> write(batch, message, isLast));
@@ -150,6 +151,9 @@ final class CopyRounds {
               if (isLast) {
                 owner.copied(outcome.row(), round);
               } else {
+                if (round.isLarge()) {
+                  ask(round.position());
+                }
                 pace(at);
               }
             }

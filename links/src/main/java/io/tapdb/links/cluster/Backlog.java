@@ -44,8 +44,8 @@ final class Backlog {
       long bytes = 0;
       while (backlog.rows.size() < max && bytes < MAX_BYTES && cursor.next()) {
         if (Long.compareUnsigned(cursor.opTime().timestamp(), position) > 0) {
-          bytes += cursor.entry().length;
-          new ParsedLogEntry(cursor.opTime(), cursor.entry()).operations().forEach(backlog::add);
+          bytes += cursor.entryBytes();
+          new ParsedLogEntry(cursor.opTime(), cursor.entry()).eachOperation().forEach(backlog::add);
         }
       }
     } catch (IOException dropped) {

@@ -4,6 +4,8 @@ package io.tapdb.links.feed;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.HeapShortage;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.changestream.WaitingRequests;
 import io.tapdb.replica.data.NodeData;
@@ -62,9 +64,11 @@ public final class Feed {
     WaitingRequests.Wait wait =
         context.waiting().begin(caller.operation(), deadline, feeds.entries(), this::look);
     FeedMessage[] answer = new FeedMessage[1];
+    Runnable answering =
+        () -> Preemption.serve(caller::operation, () -> answer[0] = tryAnswer(wait));
     try {
       caller.operation().checkForInterrupt();
-      if (!isReadable() || !context.data().use(() -> answer[0] = tryAnswer(wait))) {
+      if (!isReadable() || !context.data().use(answering)) {
         throw NodeData.dataUnavailable();
       }
     } catch (RuntimeException failure) {
@@ -114,6 +118,11 @@ public final class Feed {
   private static FeedMessage build(FeedBatchBuilder builder) {
     try {
       return builder.build();
+    } catch (TapdbException refused) {
+      // readers ask again after this code, and do not count a failure
+      throw HeapShortage.is(refused)
+          ? new TapdbException(ErrorCode.ADMISSION_QUEUE_OVERFLOW, refused.getMessage())
+          : refused;
     } catch (IOException failed) {
       // also when old files of the oplog are closed while they are read
       throw new TapdbException(

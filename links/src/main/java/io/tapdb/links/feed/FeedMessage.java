@@ -33,6 +33,9 @@ public record FeedMessage(
   /** The version of requests and messages. */
   public static final int VERSION = 1;
 
+  /** The objects that stand for one operation or document, in a round and in its batch. */
+  private static final int OBJECT_BYTES = 256;
+
   static final String FLOOR_BY_TIME = "floorByTime";
 
   /**
@@ -68,6 +71,23 @@ public record FeedMessage(
   /** Whether no committed entry was left for the next round. */
   public boolean isAtCommitPoint() {
     return Long.compareUnsigned(position.after().timestamp(), origin.committed().timestamp()) >= 0;
+  }
+
+  /** Whether one entry or document has made it much larger than usual. */
+  public boolean isLarge() {
+    return heapBytes() > 2 * LogPart.ROUND_BYTES;
+  }
+
+  /** About the memory that a reader needs for it. */
+  long heapBytes() {
+    long bytes = 0;
+    for (FeedEntry entry : entries) {
+      bytes += entry.bytes() + (long) OBJECT_BYTES * entry.operations().size();
+    }
+    for (FeedRange.Row row : range == null ? List.<FeedRange.Row>of() : range.rows()) {
+      bytes += row.document().length() + OBJECT_BYTES;
+    }
+    return bytes;
   }
 
   /** The fields of the reply to {@link FeedRequest#COMMAND}. */

@@ -20,6 +20,9 @@ public interface FeedSource extends AutoCloseable {
   /** Asks for one round, until there is an answer or the source is closed. One at a time. */
   void ask(FeedRequest request, Listener listener);
 
+  /** Says that the reader is done with its last round, as its next request does too. */
+  default void release() {}
+
   /** Gives up the request in progress; its listener may still be called once. */
   @Override
   void close();

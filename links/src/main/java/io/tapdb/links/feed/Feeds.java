@@ -20,6 +20,7 @@ public final class Feeds {
   private final FeedContext context;
   private final InternalErrors bugs;
   private final MemoryAccount memory;
+  private final MemoryAccount largeRounds;
   private final EntrySignal entries;
   private final FeedHolds holds;
   private final NamedReaders readers;
@@ -29,12 +30,13 @@ public final class Feeds {
   /**
    * The feeds of one node.
    *
-   * @param memory is charged for the rounds that this member reads from itself
+   * @param memory is charged for the rounds that this member reads from itself, and for large ones
    */
   public Feeds(FeedContext context, InternalErrors bugs, MemoryAccount memory) {
     this.context = context;
     this.bugs = bugs;
     this.memory = memory;
+    this.largeRounds = memory.child("largeRounds", memory.limit() / 3);
     this.entries = new EntrySignal(context.tail());
     this.holds = new FeedHolds(context);
     this.readers = new NamedReaders(context, holds);
@@ -91,14 +93,19 @@ public final class Feeds {
    * @param privileges throws if the reader may not read that collection
    */
   public FeedSource here(Consumer<Namespace> privileges) {
-    return new OwnSet(this, context.ports(), bugs, memory, privileges);
+    return charged(new OwnSet(this, context.ports(), bugs, memory, privileges));
   }
 
   /** A source of feeds of another set. */
   public FeedSource connect(OriginAddress address) {
     NodePorts ports = context.ports();
-    return new OriginSet(
-        address, ports.otherSets().by(address.route()), ports.workers(), ports.clock());
+    return charged(
+        new OriginSet(
+            address, ports.otherSets().by(address.route()), ports.workers(), ports.clock()));
+  }
+
+  private FeedSource charged(FeedSource source) {
+    return new ChargedSource(source, largeRounds, context.ports().workers());
   }
 
   public void add(FeedGate gate) {

@@ -8,12 +8,14 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.write.ParsedLogEntry;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.oplog.EntriesDroppedException;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.changestream.OplogTail;
 import io.tapdb.replica.changestream.StableEntry;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /** The entries of one round: reads the stable oplog through a filter until the round is full. */
@@ -72,13 +74,20 @@ final class LogPart {
 
   private void take(StableEntry entry) {
     Doc logged = entry.entry();
-    List<ParsedLogEntry> all = new ParsedLogEntry(entry.opTime(), logged.bytes()).operations();
+    Iterator<ParsedLogEntry> all =
+        new ParsedLogEntry(entry.opTime(), logged.bytes()).eachOperation().iterator();
     List<Doc> sent = new ArrayList<>(1);
     int size = 0;
-    for (int number = 0; number < all.size(); number++) {
-      Doc one = entryFilter.sent(entry.opTime(), all.get(number).entry(), number, all.size() == 1);
+    for (int number = 0; all.hasNext(); number++) {
+      operation.meter().step();
+      Doc next = all.next().entry();
+      Doc one = entryFilter.sent(entry.opTime(), next, number, number == 0 && !all.hasNext());
       if (one != null) {
         sent.add(one);
+        // the operations are small copies, which add up to a large one
+        if ((size + one.length()) / ROUND_BYTES > size / ROUND_BYTES) {
+          LargeBuffers.admit(logged.length());
+        }
         size += one.length();
         checkGrowth(size, logged);
       }

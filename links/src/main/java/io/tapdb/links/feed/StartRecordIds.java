@@ -58,7 +58,7 @@ record StartRecordIds(OplogTail tail, ReadView view, CollectionEntry collection)
     long last = 0;
     Value uuid = collection.uuidValue();
     for (ParsedLogEntry each :
-        new ParsedLogEntry(entry.opTime(), entry.entry().bytes()).operations()) {
+        new ParsedLogEntry(entry.opTime(), entry.entry().bytes()).eachOperation()) {
       if (each.kind() == 'i' && each.entry().get("ui").sameBytes(uuid)) {
         last = Math.max(last, each.entry().get("rid").int64());
       }

@@ -66,7 +66,7 @@ final class Pace {
 
   /** Whether the next round is fetched while this one is applied. */
   boolean asksAhead(FeedMessage round) {
-    return !isSmall(round) && (!isDigest(round) || matches > 0);
+    return !isSmall(round) && !round.isLarge() && (!isDigest(round) || matches > 0);
   }
 
   private static boolean isDigest(FeedMessage round) {

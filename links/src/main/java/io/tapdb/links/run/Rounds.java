@@ -87,6 +87,8 @@ final class Rounds {
   void drop() {
     if (isAsking) {
       close();
+    } else if (source != null) {
+      source.release();
     }
     ready = null;
     taker = null;
