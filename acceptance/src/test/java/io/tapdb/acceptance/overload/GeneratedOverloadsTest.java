@@ -76,6 +76,7 @@ class GeneratedOverloadsTest {
   private TestCluster set;
   private List<Operator> members;
   private int primary;
+  private boolean recordsArrays;
 
   /**
    * Always the same few rounds, or fewer on a slow machine. Other tests may keep a member from
@@ -84,7 +85,9 @@ class GeneratedOverloadsTest {
   @Test
   @Tag("release")
   void aMinuteOfGeneratedRequestsHarmsNoMember() throws IOException {
-    run(SHAPE.withSetting("electionTimeoutMillis", 300_000), 1, Duration.ofMinutes(1), FEW_ROUNDS);
+    recordsArrays = true;
+    SetShape patient = SHAPE.withSetting("electionTimeoutMillis", 300_000);
+    run(LargeArrays.recording(patient), 1, Duration.ofMinutes(1), FEW_ROUNDS);
   }
 
   @Test
@@ -112,6 +115,9 @@ class GeneratedOverloadsTest {
         } while (seed - first < maxRounds && System.nanoTime() < end);
       }
       System.out.printf("seeds %d to %d; visits by code: %s%n", first, seed - 1, visitsByCode);
+      if (recordsArrays) {
+        LargeArrays.of(set).checkAllGated();
+      }
     }
   }
 

@@ -65,8 +65,13 @@ class KnownOverloadsTest {
   @TestFactory
   @Tag("release")
   Stream<DynamicTest> whatEndedANodeIsServedOrRefused() throws IOException {
-    start(SMALL_HEAP);
-    return each(Overload.DEADLY.stream(), this::serve);
+    start(LargeArrays.recording(SMALL_HEAP));
+    return Stream.concat(
+        each(Overload.DEADLY.stream(), this::serve),
+        Stream.of(
+            DynamicTest.dynamicTest(
+                "their large arrays have passed the gate",
+                () -> LargeArrays.of(set).checkAllGated())));
   }
 
   @TestFactory

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.acceptance.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoCursor;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
+import io.tapdb.harness.set.SetShape;
+import io.tapdb.harness.set.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.bson.BsonTimestamp;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Many readers of an oplog with large transactions are all served by a small node. */
+class LargeEntriesTest {
+  private static final int READERS = 40;
+  private static final int TRANSACTIONS = 3;
+  private static final int OPERATIONS = 1200;
+
+  @TempDir private Path directory;
+
+  private TestCluster set;
+  private MongoClient client;
+  private MongoDatabase shop;
+
+  @BeforeEach
+  void start() throws IOException {
+    set = TestCluster.start(directory, SetShape.of(1).withOption("--memoryMB", "1024"));
+    client = MongoClients.create(set.uri("").replace("tapdb://", "mongodb://"));
+    shop = client.getDatabase("shop");
+  }
+
+  @AfterEach
+  void stop() {
+    try (TestCluster stopped = set) {
+      client.close();
+      Operator node = new Operator(stopped, 0);
+      node.checkUnharmed();
+      assertThat(node.shortages()).isZero();
+    }
+  }
+
+  /** Each has 24 MB. */
+  private void commitTransactions() {
+    String text = "x".repeat(20_000);
+    for (int i = 0; i < TRANSACTIONS; i++) {
+      List<Document> rows =
+          IntStream.range(0, OPERATIONS).mapToObj(any -> new Document("text", text)).toList();
+      try (ClientSession session = client.startSession()) {
+        session.withTransaction(() -> shop.getCollection("imports").insertMany(session, rows));
+      }
+    }
+  }
+
+  private static void atOnce(IntConsumer reader) {
+    IntStream.range(0, READERS)
+        .mapToObj(
+            i -> CompletableFuture.runAsync(() -> reader.accept(i), Thread.ofPlatform()::start))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  @Test
+  @Tag("full")
+  void streamsAndQueriesOfTheOplog() {
+    BsonTimestamp before =
+        shop.runCommand(new Document("create", "imports"))
+            .get("operationTime", BsonTimestamp.class);
+    commitTransactions();
+    shop.getCollection("settings").insertOne(new Document("_id", "last"));
+    shop.getCollection("imports").insertOne(new Document("_id", "last"));
+    List<Document> last = List.of(Document.parse("{$match: {'documentKey._id': 'last'}}"));
+    for (String name : List.of("settings", "imports")) {
+      atOnce(
+          reader -> {
+            try (MongoCursor<?> events =
+                shop.getCollection(name).watch(last).startAtOperationTime(before).cursor()) {
+              assertThat(events.next()).isNotNull();
+            }
+          });
+    }
+    MongoCollection<Document> oplog = client.getDatabase("local").getCollection("oplog.rs");
+    atOnce(reader -> assertThat(oplog.countDocuments(Filters.eq("o._id", "last"))).isEqualTo(2));
+  }
+
+  @Test
+  @Tag("release")
+  void linksThatLagAlsoAfterARestart() throws IOException {
+    shop.createCollection("imports");
+    int links = READERS / 2;
+    for (int i = 0; i < links; i++) {
+      String origin = i % 2 == 0 ? "imports" : "tapdb://" + set.host(0) + "/shop.imports";
+      shop.runCommand(new Document("create", "copy" + i).append("mirror", origin));
+    }
+    commitTransactions();
+    set.process(0).kill();
+    set.startMember(0);
+    set.awaitPrimary();
+    for (int i = 0; i < links; i++) {
+      MongoCollection<Document> copy = shop.getCollection("copy" + i);
+      TestCluster.await(
+          "mirror " + i,
+          Duration.ofMinutes(5),
+          () -> copy.estimatedDocumentCount() == TRANSACTIONS * OPERATIONS);
+    }
+  }
+}
