@@ -53,7 +53,7 @@ public record CollectionTotals(
    * @param flushed the newest entry that it may include: the time of the last change, where the row
    *     does not have it
    */
-  static CollectionTotals decode(byte[] bytes, long flushed) {
+  public static CollectionTotals decode(byte[] bytes, long flushed) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     long records = buffer.getLong();
     long size = buffer.getLong();
@@ -69,7 +69,8 @@ public record CollectionTotals(
         buffer.hasRemaining() ? buffer.getLong() : changed);
   }
 
-  static byte[] key(int recordTable) {
+  /** The key of its row in {@link Tables#COUNTERS}. */
+  public static byte[] key(int recordTable) {
     return ByteBuffer.allocate(4).putInt(recordTable).array();
   }
 

@@ -83,6 +83,11 @@ public final class Tables {
     return kind != SERIES ? kind : isSeriesOrder(table) ? RANGE : RECORDS;
   }
 
+  /** Whether the stable store has the documents of a collection in that table, as they are. */
+  public static boolean isPlainRecords(int table) {
+    return (table & 3) == RECORDS;
+  }
+
   public static boolean isSeriesRecords(int table) {
     return (table & 7) == id(0, SERIES);
   }

@@ -5,12 +5,14 @@ import io.tapdb.engine.store.Compaction;
 import io.tapdb.engine.store.KeyRange;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
@@ -18,27 +20,34 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * The thread that gives disk space back: on request, and by itself while little is written. RocksDB
- * compacts only when new files arrive, so it would keep what is deleted on an idle node forever.
+ * The thread that gives disk space back: on request, and by itself where a {@link CompactionPlan}
+ * finds it worthwhile. RocksDB compacts a level when it is full. Tombstones are tiny and inserts go
+ * straight to the last level, so it would keep what is deleted forever, on a busy node too.
  *
- * <p>By itself it follows one key of a file with tombstones down through the levels, and then looks
- * again. The file's whole range may span other tables, which would be rewritten for nothing.
+ * <p>By itself it follows one key of a file down through the levels. The file's whole range may
+ * span other tables, which would be rewritten for nothing. Under load it works at most half of the
+ * time, because RocksDB's own compactions need the same threads.
  */
 final class Compactor implements AutoCloseable {
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A flush of this size means load, under which RocksDB's own compactions suffice. */
+  /** A flush of this size means load. */
   private static final long LOAD_BYTES = 4L << 20;
 
-  /** How many looks are left out after such a flush, or after a failure. */
+  /** For so many looks such a flush counts, and so many are left out after a failure. */
   private static final int LOOKS_OF_REST = 7;
+
+  /** A look ends after so many plans, so that it ends under steady load too. */
+  private static final int ROUNDS_PER_LOOK = 256;
 
   /** Dropped tables are worth a compaction from this size on, or from a tenth of the store. */
   private static final long DROPPED_BYTES = 16L << 20;
 
   private final RocksDB db;
   private final Garbage garbage;
+  private final LongSupplier freeBytes;
   private final Thread thread;
+  private final AtomicInteger busy = new AtomicInteger();
   private final AtomicInteger rest = new AtomicInteger();
 
   /** What is dropped but still on disk; an earlier process may have left any amount. */
@@ -50,11 +59,12 @@ final class Compactor implements AutoCloseable {
   private boolean ended;
 
   /** What the last look that found nothing has seen, and the last write before the last look. */
-  private List<Long> settled = List.of();
+  private List<Object> settled = List.of();
 
   private long lastWrite;
 
-  Compactor(RocksDB db, Garbage garbage) {
+  Compactor(RocksDB db, Garbage garbage, LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
     this.db = db;
     this.garbage = garbage;
     this.thread = Thread.ofPlatform().name("compactor").daemon().unstarted(this::run);
@@ -68,7 +78,7 @@ final class Compactor implements AutoCloseable {
 
   void noteFlushed(long bytes) {
     if (bytes >= LOAD_BYTES) {
-      rest.set(LOOKS_OF_REST);
+      busy.set(LOOKS_OF_REST);
     }
   }
 
@@ -93,13 +103,14 @@ final class Compactor implements AutoCloseable {
 
   private void run() {
     try {
-      while (awaitWork()) {
+      while (await(LOOK_NANOS)) {
         Job next = nextRequest();
         if (next != null) {
           next.run();
         } else if (rest.getAndUpdate(looks -> Math.max(0, looks - 1)) == 0) {
           look();
         }
+        busy.updateAndGet(looks -> Math.max(0, looks - 1));
         afterEach.run();
       }
     } catch (InterruptedException e) {
@@ -110,9 +121,10 @@ final class Compactor implements AutoCloseable {
     }
   }
 
-  private synchronized boolean awaitWork() throws InterruptedException {
-    long until = System.nanoTime() + LOOK_NANOS;
-    long left = LOOK_NANOS;
+  /** Waits for that long, or for a request; false at the end. */
+  private synchronized boolean await(long nanos) throws InterruptedException {
+    long until = System.nanoTime() + nanos;
+    long left = nanos;
     while (!ended && requests.isEmpty() && left > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, left);
       left = until - System.nanoTime();
@@ -124,24 +136,38 @@ final class Compactor implements AutoCloseable {
     return requests.poll();
   }
 
-  /** Compacts what is worth it, until there is load, or a request or the end cancels its job. */
+  /** Compacts what is worth it, unless a request or the end cancels its job. */
   void look() {
     try {
       flushIdleDeletes();
-      for (byte[] key = nextKey(null); key != null; key = nextKey(key)) {
-        Job job = new Job(List.of(new KeyRange(key, key)), false);
-        job.run();
-        if (job.failure != null) {
-          rest.set(LOOKS_OF_REST);
-        }
-        if (rest.get() > 0) {
+      Set<String> followed = new HashSet<>();
+      for (int round = 0; round < ROUNDS_PER_LOOK; round++) {
+        List<SstFile> plan = plan(followed);
+        if (plan.isEmpty()) {
           return;
+        }
+        for (SstFile file : plan) {
+          followed.add(file.name());
+          if (!follow(file.first())) {
+            rest.set(LOOKS_OF_REST);
+            return;
+          }
         }
       }
     } catch (RocksDBException failure) {
       // the next flush meets the same disk, and reports it
       rest.set(LOOKS_OF_REST);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
+  }
+
+  /** False if the compaction has failed or was cancelled. */
+  private boolean follow(byte[] key) throws InterruptedException {
+    long begun = System.nanoTime();
+    Job job = new Job(List.of(new KeyRange(key, key)), false);
+    job.run();
+    return job.failure == null && (busy.get() == 0 || await(System.nanoTime() - begun));
   }
 
   /** Only the local store has any: it writes through RocksDB's memtable. */
@@ -155,26 +181,32 @@ final class Compactor implements AutoCloseable {
     }
   }
 
-  /** Null if nothing is worth it. A key that did not help is not followed again in this state. */
-  private byte[] nextKey(byte[] followed) throws RocksDBException {
-    long oldestRead = Garbage.oldestRead(db);
+  /** A file whose compaction did not help is not followed again in this state. */
+  private List<SstFile> plan(Set<String> followed) throws RocksDBException {
     long dropped = droppedBytes.get();
-    List<Long> state =
-        List.of(db.getLongProperty("rocksdb.current-super-version-number"), oldestRead, dropped);
-    if (state.equals(settled)) {
-      return null;
-    }
     long total = db.getLongProperty("rocksdb.live-sst-files-size");
-    byte[] key =
-        garbage.worthCompacting(oldestRead, dropped >= Math.min(DROPPED_BYTES, total / 10));
-    if (key != null && !Arrays.equals(key, followed)) {
-      return key;
+    CompactionPlan.Moment now =
+        new CompactionPlan.Moment(
+            Garbage.oldestRead(db),
+            dropped >= Math.min(DROPPED_BYTES, total / 10) ? dropped : 0,
+            busy.get() > 0,
+            // only a large change of the room is worth another look
+            Long.highestOneBit(freeBytes.getAsLong()));
+    List<Object> state = List.of(db.getLongProperty("rocksdb.current-super-version-number"), now);
+    if (state.equals(settled)) {
+      return List.of();
     }
-    settled = state;
-    if (!garbage.hasDrops()) {
-      droppedBytes.addAndGet(-dropped);
+    List<SstFile> plan =
+        garbage.worthCompacting(now).stream()
+            .filter(file -> !followed.contains(file.name()))
+            .toList();
+    if (plan.isEmpty()) {
+      settled = state;
+      if (dropped > 0 && !garbage.hasDrops()) {
+        droppedBytes.addAndGet(-dropped);
+      }
     }
-    return null;
+    return plan;
   }
 
   /** Cancels all compactions, and begins no more. */

@@ -1,54 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.Tables;
+import io.tapdb.engine.store.io.CompactionPlan.Live;
+import io.tapdb.engine.store.io.SstFile.Counts;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.TableProperties;
 
 /**
- * Tells where compaction would free space, from the tombstones that the files of a store count. So
- * nothing is forgotten at a restart, and a copy of the files knows the same. Thread-safe.
+ * Tells where compaction would free space, from what the files of a store count and from the totals
+ * of its collections. So nothing is forgotten at a restart, and a copy of the files knows the same.
+ * Thread-safe.
  */
 final class Garbage {
-  /** A file is worth a compaction if that rewrites at most so many entries for each deleted one. */
-  private static final int REWRITTEN_PER_DELETED = 10;
-
-  /** Weighing a file looks at all others, so only those with most tombstones are weighed. */
-  private static final int MAX_WEIGHED = 256;
-
   private static final long WORTH_DELETING_BYTES = 1L << 20;
 
-  private record Counts(long entries, long deletions, long droppedRanges) {}
+  /** The totals of smaller tables are not read. */
+  private static final long LARGE_TABLE_BYTES = 4L << 20;
 
-  private record File(
-      byte[] first, byte[] last, long sequence, int level, long bytes, Counts counts) {
-    boolean hasTimeSeries() {
-      return Stream.of(first, last)
-          .anyMatch(
-              key -> key.length >= RocksKeys.PREFIX && Tables.isSeriesOrder(RocksKeys.table(key)));
-    }
-
-    boolean overlaps(byte[] low, byte[] high) {
-      return Arrays.compareUnsigned(first, high) <= 0 && Arrays.compareUnsigned(low, last) <= 0;
-    }
-  }
+  /** A snapshot that stays open for long does not let more states than these pile up. */
+  private static final int MAX_STATES = 64;
 
   private final RocksDB db;
   private final Options options;
 
   /** By file name. RocksDB's list of files has these numbers for only some of them. */
   private Map<String, Counts> counted = new HashMap<>();
+
+  /** By sequence number: the newest state that the oldest snapshot sees, and later ones. */
+  private final NavigableMap<Long, Live> states = new TreeMap<>();
 
   Garbage(RocksDB db, Options options) {
     this.db = db;
@@ -62,57 +56,47 @@ final class Garbage {
         : db.getLongProperty("rocksdb.oldest-snapshot-sequence");
   }
 
-  /**
-   * The first key of a file that is worth a compaction, or null.
-   *
-   * @param oldestRead the sequence number of the oldest snapshot; what later tombstones delete is
-   *     still needed
-   * @param drops whether any file that drops a range is worth it
-   */
-  byte[] worthCompacting(long oldestRead, boolean drops) {
-    List<File> all = files();
-    List<File> ripe = all.stream().filter(file -> file.sequence() <= oldestRead).toList();
-    for (File file : ripe) {
-      if (drops && file.counts().droppedRanges() > 0) {
-        return file.first();
-      }
-    }
-    return ripe.stream()
-        .filter(file -> file.counts().deletions() > file.counts().droppedRanges())
-        .sorted(Comparator.comparingLong((File file) -> -file.counts().deletions()))
-        .limit(MAX_WEIGHED)
-        .filter(
-            file ->
-                sum(ripe, file.first(), file.last()).deletions() * REWRITTEN_PER_DELETED
-                    >= sum(all, file.first(), file.last()).entries())
-        .map(File::first)
-        .findFirst()
-        .orElseGet(() -> replacingBlocks(ripe, all));
+  /** The files that are worth a compaction now, the most rewarding first. */
+  List<SstFile> worthCompacting(CompactionPlan.Moment now) throws RocksDBException {
+    List<SstFile> files = files();
+    return CompactionPlan.of(files, liveAt(now.oldestRead(), files), now);
   }
 
-  /**
-   * A flush replaces blocks of a time series, and no tombstone counts those. So the files above
-   * others stand for what is replaced.
-   */
-  private static byte[] replacingBlocks(List<File> ripe, List<File> all) {
-    List<File> upper =
-        ripe.stream()
-            .filter(File::hasTimeSeries)
-            .sorted(Comparator.comparingInt(File::level))
-            .limit(MAX_WEIGHED)
-            .toList();
-    for (File file : upper) {
-      List<File> stack =
-          all.stream().filter(each -> each.overlaps(file.first(), file.last())).toList();
-      int bottom = stack.stream().mapToInt(File::level).max().orElseThrow();
-      long above =
-          stack.stream().filter(each -> each.level() < bottom).mapToLong(File::bytes).sum();
-      if (file.level() < bottom
-          && above * REWRITTEN_PER_DELETED >= stack.stream().mapToLong(File::bytes).sum()) {
-        return file.first();
+  /** Notes the present state, and returns the newest whose waste no snapshot needs. */
+  private Live liveAt(long oldestRead, List<SstFile> files) throws RocksDBException {
+    Live present = readLive(files);
+    synchronized (states) {
+      if (states.size() == MAX_STATES) {
+        states.pollLastEntry();
       }
+      states.put(present.sequence(), present);
+      Map.Entry<Long, Live> seen = states.floorEntry(oldestRead);
+      if (seen == null) {
+        return Live.UNKNOWN;
+      }
+      states.headMap(seen.getKey()).clear();
+      return seen.getValue();
     }
-    return null;
+  }
+
+  private Live readLive(List<SstFile> files) throws RocksDBException {
+    Map<Integer, Long> stored = new HashMap<>();
+    files.forEach(file -> stored.merge(file.onlyTable(), file.counts().valueBytes(), Long::sum));
+    stored.keySet().removeIf(table -> table == SstFile.NO_TABLE || !Tables.isPlainRecords(table));
+    stored.values().removeIf(bytes -> bytes < LARGE_TABLE_BYTES);
+    Map<Integer, Long> live = new HashMap<>();
+    Snapshot state = db.getSnapshot();
+    try (ReadOptions at = new ReadOptions().setSnapshot(state)) {
+      for (int table : stored.keySet()) {
+        byte[] row = db.get(at, RocksKeys.key(Tables.COUNTERS, CollectionTotals.key(table)));
+        if (row != null) {
+          live.put(table, CollectionTotals.decode(row, 0).bytes());
+        }
+      }
+      return new Live(state.getSequenceNumber(), live);
+    } finally {
+      db.releaseSnapshot(state);
+    }
   }
 
   /** Whether files of some size have only keys from {@code low} and below {@code high}. */
@@ -134,39 +118,35 @@ final class Garbage {
 
   /** About which part of each of these tables is deleted, from 0 to 1. */
   double[] deletedShares(List<Integer> tables) {
-    List<File> all = files();
+    Levels levels = new Levels(files());
     return tables.stream()
-        .map(table -> sum(all, RocksKeys.first(table), RocksKeys.first(table + 1)))
-        // a tombstone and the value that it deletes
-        .mapToDouble(sum -> Math.min(1, 2.0 * sum.deletions() / Math.max(1, sum.entries())))
+        .map(table -> levels.overlapping(RocksKeys.first(table), RocksKeys.first(table + 1)))
+        .mapToDouble(Garbage::deletedShare)
         .toArray();
   }
 
-  private static Counts sum(List<File> files, byte[] low, byte[] high) {
-    long entries = 0;
-    long deletions = 0;
-    for (File file : files) {
-      if (file.overlaps(low, high)) {
-        entries += file.counts().entries();
-        deletions += file.counts().deletions();
-      }
-    }
-    return new Counts(entries, deletions, 0);
+  private static double deletedShare(List<SstFile> files) {
+    long entries = files.stream().mapToLong(file -> file.counts().entries()).sum();
+    long deletions = files.stream().mapToLong(file -> file.counts().deletions()).sum();
+    // a tombstone and the value that it deletes
+    return Math.min(1, 2.0 * deletions / Math.max(1, entries));
   }
 
-  private synchronized List<File> files() {
+  private synchronized List<SstFile> files() {
     Map<String, Counts> present = new HashMap<>();
-    List<File> files = new ArrayList<>();
+    List<SstFile> files = new ArrayList<>();
     for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
       Counts counts = counted.computeIfAbsent(file.fileName(), name -> count(file.path() + name));
       if (counts != null) {
         present.put(file.fileName(), counts);
         files.add(
-            new File(
+            new SstFile(
+                file.fileName(),
+                file.level(),
                 file.smallestKey(),
                 file.largestKey(),
+                file.smallestSeqno(),
                 file.largestSeqno(),
-                file.level(),
                 file.size(),
                 counts));
       }
@@ -181,7 +161,7 @@ final class Garbage {
     try (SstFileReader reader = new SstFileReader(options)) {
       reader.open(path);
       TableProperties of = reader.getTableProperties();
-      return new Counts(of.getNumEntries(), of.getNumDeletions(), of.getNumRangeDeletions());
+      return new Counts(of.getNumEntries(), of.getNumDeletions(), of.getNumRangeDeletions(), of.getRawValueSize());
     } catch (RocksDBException unreadable) {
       return null;
     }

@@ -82,7 +82,7 @@ public final class RocksStableStore implements StableStore {
     this.garbage = new Garbage(db, settings.options());
     this.gauges = new RocksGauges(db, garbage);
     this.pace = new FlushThrottle(gauges::filesAtLevel0);
-    this.compactor = new Compactor(db, garbage);
+    this.compactor = new Compactor(db, garbage, directory.toFile()::getUsableSpace);
     this.largeDrops = new LargeDrops(db, gauges);
     this.longKeys = new LongKeys(db, directory, gauges, compactor, settings.longKeyBytes());
     byte[] stored = db.get(FLUSHED);
