@@ -109,6 +109,6 @@ final class AdminCommands {
         new ConfigureFailPointCommand(node.parameters(), node.failPoints()),
         new ProfileCommand(data, node.parameters(), node.requestHooks().slow()),
         new ReplSetResizeOplogCommand(data, node.log(), acknowledgement),
-        new ReplSetHasEntriesCommand(data, member, node.clock()));
+        new ReplSetHasEntriesCommand(data, member, node.clock(), node.process()));
   }
 }

@@ -2,11 +2,11 @@
 package io.tapdb.commands.health;
 
 import io.tapdb.document.Printable;
-import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.view.MemberView;
+import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.data.DamageRecord;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.fitness.HealingState;
@@ -14,6 +14,7 @@ import io.tapdb.replica.health.DamageFinding;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.HealingProbe;
+import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.MemberPoll;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public final class FitnessFindings {
   private static final String FIELD = "findings";
 
+  /** Apart from the findings, which a primary before 0.10.0 would all take for problems. */
+  private static final String WARNINGS = "warnings";
+
   private FitnessFindings() {}
 
   /** The findings of this member. */
@@ -31,7 +35,7 @@ public final class FitnessFindings {
     DamageRecord damage = data.damage();
     HealingState healing = new HealingProbe(data, member).sample();
     SetView view = member.view();
-    String host = view.self().map(self -> self.host().toString()).orElse("");
+    String host = hostOf(view);
     return Stream.of(
             DamageFinding.of(host, damage.all(), healing),
             ReadErrorFinding.of(host, damage.suspects()),
@@ -40,9 +44,21 @@ public final class FitnessFindings {
         .toList();
   }
 
-  /** Adds findings to the reply to a survey. */
-  public static DocWriter write(List<Finding> findings, DocWriter reply) {
-    reply.openArray(FIELD);
+  /** The warnings of this member that its primary repeats. */
+  public static List<Finding> warnings(Membership member, NodeData data, ProcessFacts process) {
+    OplogSettings oplog = data.oplog().space().settings();
+    return DiskRoomFinding.of(hostOf(member.view()), process.disk(), oplog).stream().toList();
+  }
+
+  private static String hostOf(SetView view) {
+    return view.self().map(self -> self.host().toString()).orElse("");
+  }
+
+  /** Adds findings and warnings to the reply to a survey. */
+  public static DocWriter write(List<Finding> findings, List<Finding> warnings, DocWriter reply) {
+    reply.openArray(WARNINGS);
+    warnings.forEach(each -> each.write(reply));
+    reply.close().openArray(FIELD);
     findings.forEach(each -> each.write(reply));
     return reply.close();
   }
@@ -72,18 +88,19 @@ public final class FitnessFindings {
   }
 
   private static Stream<Finding> in(MemberPoll.Answer answer) {
-    Value listed = answer.reply().get(FIELD);
     String host = Printable.name(answer.host());
-    return (listed.isArray() ? listed.doc() : Doc.EMPTY)
-        .documents().stream()
-            .map(Finding::read)
-            .map(
-                each ->
-                    new Finding(
-                        each.problem(),
-                        each.text(),
-                        each.numbers(),
-                        each.command().replace("this member", host)));
+    return Stream.of(FIELD, WARNINGS)
+        .map(answer.reply()::get)
+        .filter(Value::isArray)
+        .flatMap(listed -> listed.doc().documents().stream())
+        .map(Finding::read)
+        .map(
+            each ->
+                new Finding(
+                    each.problem(),
+                    each.text(),
+                    each.numbers(),
+                    each.command().replace("this member", host)));
   }
 
   private static Optional<Finding> silent(SetView view, MemberPoll.Answer answer) {

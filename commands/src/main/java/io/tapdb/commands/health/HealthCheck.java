@@ -59,6 +59,7 @@ public final class HealthCheck {
   public HealthReport examine(SetView view, List<Finding> polled, ComparisonReport compared) {
     List<Finding> findings = new ArrayList<>(Diagnosis.of(symptoms.sample(view)));
     findings.addAll(FitnessFindings.own(member, data));
+    findings.addAll(FitnessFindings.warnings(member, data, process));
     findings.addAll(polled);
     findings.addAll(compared.problems());
     if (view.state().isReadable()) {
@@ -74,6 +75,8 @@ public final class HealthCheck {
     findings.removeIf(DamageFinding::isHarmless);
     findings.stream().filter(TakeoverFindings::isOne).forEach(warnings::add);
     findings.removeIf(TakeoverFindings::isOne);
+    findings.stream().filter(DiskRoomFinding::isOne).forEach(warnings::add);
+    findings.removeIf(DiskRoomFinding::isOne);
     Exposure.of(access.settings(), member.isInSet(), process)
         .map(Exposure::finding)
         .ifPresent(warnings::add);

@@ -15,6 +15,7 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.NodeClock;
+import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.FitnessReports;
 import io.tapdb.replica.sync.OplogQuery;
@@ -37,9 +38,12 @@ public final class ReplSetHasEntriesCommand extends Command {
   private final NodeData data;
   private final Membership member;
   private final NodeClock clock;
+  private final ProcessFacts process;
 
-  public ReplSetHasEntriesCommand(NodeData data, Membership member, NodeClock clock) {
+  public ReplSetHasEntriesCommand(
+      NodeData data, Membership member, NodeClock clock, ProcessFacts process) {
     super(SPEC);
+    this.process = process;
     this.data = data;
     this.member = member;
     this.clock = clock;
@@ -62,7 +66,10 @@ public final class ReplSetHasEntriesCommand extends Command {
               data.oplog(),
               isSurvey ? OplogQuery.readable(data.oplog(), asked) : asked,
               member.rollbackId());
-      FitnessFindings.write(FitnessFindings.own(member, data), reply);
+      FitnessFindings.write(
+          FitnessFindings.own(member, data),
+          FitnessFindings.warnings(member, data, process),
+          reply);
       invocation.reply(
           FitnessReports.write(
               FitnessReports.of(data, view.core(), member.role(), clock.nanos()), reply));

@@ -62,6 +62,25 @@ class FullDiskInSetTest {
   }
 
   @Test
+  void everyMemberIsWarnedOfOneDiskThatFillsUp() {
+    try (TestSet set = started("")) {
+      TestMember tight = others(set, set.primary()).getFirst();
+      tight.roomForCopy(false);
+      for (TestMember asked : set.members()) {
+        Doc health = health(asked);
+        assertThat(health.get("healthy").bool()).isTrue();
+        assertThat(health.get("warnings").doc().documents())
+            .filteredOn(each -> each.get("problem").string().equals("diskNearlyFull"))
+            .extracting(each -> each.get("host").string())
+            .containsExactly(tight.host().toString());
+      }
+
+      tight.roomForCopy(true);
+      assertThat(health(set.primary()).toString()).doesNotContain("diskNearlyFull");
+    }
+  }
+
+  @Test
   void aPrimaryCountsOnAMemberThatItHearsOnlyThroughAnother() {
     try (TestSet set = started("priority: 0")) {
       TestMember full = set.primary();
