@@ -16,7 +16,7 @@ public final class DiskFullException extends IOException {
    * RocksDB passes on the error numbers; the launcher makes sure that the messages are in English.
    */
   private static final List<String> REFUSALS =
-      List.of("No space left on", "quota exceeded", "Too many open files", "Read-only file system");
+      List.of("No space left on", "quota exceeded", DiskErrors.FILE_LIMIT, "Read-only file system");
 
   public DiskFullException(String message) {
     super(message);

@@ -9,11 +9,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** A node as users run it: in its own process, through the launcher. */
@@ -61,6 +63,32 @@ public final class ServerProcess implements AutoCloseable {
         List.of("sh", "-c", "ulimit -n " + max + " && exec \"$0\" \"$@\""), List.of(), dbpath);
   }
 
+  /**
+   * Starts a node whose classes are all in jars, as a user's are: it loads them without opening a
+   * file. The jars are made in the second directory.
+   */
+  public static ServerProcess fromJars(Path dbpath, Path jars)
+      throws IOException, InterruptedException {
+    List<String> path = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(":", -1)) {
+      Path jar = jars.resolve(path.size() + ".jar");
+      boolean packs = !entry.isEmpty() && Files.isDirectory(Path.of(entry));
+      if (packs && Files.notExists(jar)) {
+        ToolProvider.findFirst("jar")
+            .orElseThrow()
+            .run(System.out, System.err, "c0Mf", jar.toString(), "-C", entry, ".");
+      }
+      path.add(packs ? jar.toString() : entry);
+    }
+    List<String> command = TestLauncher.command("start", List.of("-Xmx512m"));
+    command.replaceAll(
+        word ->
+            word.startsWith("TAPDB_CLASS_PATH=")
+                ? "TAPDB_CLASS_PATH=" + String.join(":", path)
+                : word);
+    return start(command, dbpath);
+  }
+
   /** Starts a node with these JVM flags, on a free port, and waits until it serves. */
   public static ServerProcess withFlags(Path dbpath, String... flags)
       throws IOException, InterruptedException {
@@ -73,6 +101,11 @@ public final class ServerProcess implements AutoCloseable {
         TestLauncher.command(
             "start", Stream.concat(Stream.of("-Xmx512m"), flags.stream()).toList());
     command.addAll(0, starter);
+    return start(command, dbpath);
+  }
+
+  private static ServerProcess start(List<String> command, Path dbpath)
+      throws IOException, InterruptedException {
     command.addAll(List.of("--dbpath", dbpath.toString(), "--port", "0", "--oplogSize", "512"));
     ServerProcess started = new ServerProcess(new ProcessBuilder(command).start());
     started.awaitReady();

@@ -116,6 +116,11 @@ public interface StableStore extends AutoCloseable {
     return false;
   }
 
+  /** Whether it refuses changes until it is reopened, because it once could not open a file. */
+  default boolean isStoppedByFileLimit() {
+    return false;
+  }
+
   /** The files that it needs now. */
   default List<StoreFile> files() throws IOException {
     return List.of();

@@ -9,6 +9,7 @@ import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.VersionStore;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
 import java.util.List;
@@ -417,9 +418,9 @@ public final class CommitLane implements Writer {
     return true;
   }
 
-  /** Ends an item that has met damage, and may be half done; rethrows any other failure. */
+  /** Ends an item that could not read, and may be half done; rethrows any other failure. */
   private void abandon(LaneItem item, RuntimeException failure) {
-    if (DamagedDataException.in(failure) == null) {
+    if (DamagedDataException.in(failure) == null && !DiskErrors.isOfFileLimit(failure)) {
       throw failure;
     }
     // first, so that nothing half done is flushed

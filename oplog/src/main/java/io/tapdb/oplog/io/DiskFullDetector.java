@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.oplog.io;
 
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Distinguishes a full disk or an exceeded quota from a failing disk.
+ * Distinguishes a full disk, an exceeded quota or a lack of descriptors from a failing disk.
  *
  * <p>Java passes on the system's message but not its error number, and the message is in the locale
  * of the process. So this class gets the message from a write to {@code /dev/full}, and checks the
@@ -40,6 +41,7 @@ final class DiskFullDetector {
     }
     boolean full =
         WORDS.stream().anyMatch(text::contains)
+            || DiskErrors.isOfFileLimit(failure)
             || text.contains(localMessage())
             || hasLessThan(wanted, directory);
     if (!full) {
@@ -62,9 +64,18 @@ final class DiskFullDetector {
     return WORDS.getFirst();
   }
 
+  /** The free space. A {@code FileStore} would need a descriptor, to read the mount table. */
+  static long usableBytes(Path directory) throws IOException {
+    long free = directory.toFile().getUsableSpace();
+    // 0 also stands for an error, which only the file store names
+    return free > 0 || directory.toFile().getTotalSpace() > 0
+        ? free
+        : Files.getFileStore(directory).getUsableSpace();
+  }
+
   private static boolean hasLessThan(long wanted, Path directory) {
     try {
-      return Files.getFileStore(directory).getUsableSpace() < wanted;
+      return usableBytes(directory) < wanted;
     } catch (IOException unknown) {
       return false;
     }

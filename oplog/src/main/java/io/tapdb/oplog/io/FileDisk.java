@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  *
  * <p>Next to the segments, a reserve file holds room for small files: votes and truncations must
  * not fail because the disk is full. It is deleted when that room is needed, and created again with
- * the next segment or by {@link #ensureReserve}.
+ * the next segment or by {@link #ensureReserve}. For the same reason they wait for a file
+ * descriptor if none is free.
  */
 public final class FileDisk implements LogDisk {
   private static final int CHUNK = 1 << 20;
@@ -77,7 +78,7 @@ public final class FileDisk implements LogDisk {
 
   @Override
   public List<String> list() throws IOException {
-    try (Stream<Path> paths = Files.list(directory)) {
+    try (Stream<Path> paths = Descriptors.await(() -> Files.list(directory))) {
       return paths
           .map(path -> path.getFileName().toString())
           .filter(name -> !name.equals(ROOM))
@@ -199,7 +200,7 @@ public final class FileDisk implements LogDisk {
   @Override
   public byte[] read(String name) throws IOException {
     Path path = directory.resolve(name);
-    return Files.exists(path) ? Files.readAllBytes(path) : null;
+    return Files.exists(path) ? Descriptors.await(() -> Files.readAllBytes(path)) : null;
   }
 
   @Override
@@ -219,11 +220,13 @@ public final class FileDisk implements LogDisk {
     Path fresh = directory.resolve(name + NEW_SUFFIX);
     try {
       try (FileChannel channel =
-          FileChannel.open(
-              fresh,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE)) {
+          Descriptors.await(
+              () ->
+                  FileChannel.open(
+                      fresh,
+                      StandardOpenOption.CREATE,
+                      StandardOpenOption.TRUNCATE_EXISTING,
+                      StandardOpenOption.WRITE))) {
         new FileOfDisk(fresh, channel, content.length, syncs).write(0, content, 0, content.length);
         force(channel);
       }
@@ -238,7 +241,11 @@ public final class FileDisk implements LogDisk {
   @Override
   public void force() throws IOException {
     if (syncs) {
-      DurableDirectories.force(directory);
+      Descriptors.await(
+          () -> {
+            DurableDirectories.force(directory);
+            return directory;
+          });
     }
   }
 
@@ -250,7 +257,7 @@ public final class FileDisk implements LogDisk {
 
   @Override
   public long usableBytes() throws IOException {
-    return Files.getFileStore(directory).getUsableSpace();
+    return DiskFullDetector.usableBytes(directory);
   }
 
   /** One open file. */

@@ -48,7 +48,7 @@ public final class ReadOnlyDisk implements LogDisk, Closeable {
 
   @Override
   public long usableBytes() throws IOException {
-    return Files.getFileStore(directory).getUsableSpace();
+    return DiskFullDetector.usableBytes(directory);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.write.FormatGate;
 import io.tapdb.engine.write.TransactionRules;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
 import io.tapdb.oplog.OplogSpace;
@@ -86,7 +87,7 @@ public final class NodeData {
     this.files = files;
     this.syncs = new SyncTimes(ports.clock());
     this.damage = new DamageRecord(ports.log(), ports.clock());
-    this.pendingReopen = new PendingReopen(this, ports.log());
+    this.pendingReopen = new PendingReopen(this, ports.log(), ports.stores());
     this.reopening = new Reopening(this, ports, uses);
     this.directoryId = new DirectoryId(ports.oplogDisk(), ports.random());
     this.scrubs = new ScrubRecord(ports);
@@ -179,6 +180,12 @@ public final class NodeData {
    */
   public void freezeOrStop(Throwable failure, Damage.Notice noticedBy) {
     DamageCause cause = DamageCause.in(failure);
+    if (cause == null && now != null && DiskErrors.isOfFileLimit(failure)) {
+      damageState.freeze();
+      now.freeze(settings.isMember());
+      pendingReopen.causedByFileLimit();
+      return;
+    }
     if (cause == null || now == null) {
       ports.onFault().accept(failure);
       return;
@@ -382,13 +389,14 @@ public final class NodeData {
   /**
    * Runs a task that uses the data.
    *
-   * @return false if they are closed at the moment, or the task has ended at damage
+   * @return false if they are closed at the moment, or the task has ended at damage or for lack of
+   *     file descriptors
    */
   public boolean use(Runnable task) {
     try {
       return useOrThrow(task);
     } catch (DamagedDataException | UncheckedIOException failure) {
-      if (damage.met(failure, Damage.Notice.READ)) {
+      if (damage.met(failure, Damage.Notice.READ) || DiskErrors.isOfFileLimit(failure)) {
         return false;
       }
       throw failure;

@@ -6,6 +6,7 @@ import io.tapdb.engine.Engine;
 import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.io.Flusher;
 import io.tapdb.engine.store.DamagedDataException;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.DiskFullException;
 import io.tapdb.oplog.LogDisk;
 import io.tapdb.oplog.OpTime;
@@ -25,10 +26,10 @@ import java.util.function.Consumer;
  * Background disk work: keeps a spare oplog segment ready, flushes stable data, and drops the part
  * of the oplog that is no longer needed.
  *
- * <p>If the disk is full, each step is retried every time, so that the node recovers as soon as
- * there is space; until then writes that need space are refused. After other disk errors the work
- * is retried for some time, then the node stops. A failed read pauses the flushes ({@link
- * FlushPause}).
+ * <p>If the disk is full, or no file can be opened, each step is retried every time, so that the
+ * node recovers as soon as there is space; until then writes that need space are refused. After
+ * other disk errors the work is retried for some time, then the node stops. A failed read pauses
+ * the flushes ({@link FlushPause}).
  */
 public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Listener {
   private static final int LOG_DISK_FULL = 7310010;
@@ -58,6 +59,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
   private final DamageRecord damage;
   private final DamageState damageState;
   private final FlushPause pause;
+  private final PendingReopen pendingReopen;
   private final LogDisk disk;
   private final StoreFiles stores;
   private final DamagedEntries damagedEntries;
@@ -90,6 +92,7 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       boolean volatileStore,
       NodeData data) {
     this.damage = data.damage();
+    this.pendingReopen = data.pendingReopen();
     this.damageState = data.damageState();
     this.pause = new FlushPause(engine, data, ports.clock());
     this.disk = ports.oplogDisk();
@@ -192,6 +195,9 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       return false;
     }
     pause.endIfDue();
+    if (engine.stableStore().isStoppedByFileLimit() || engine.localStore().isStoppedByFileLimit()) {
+      pendingReopen.causedByFileLimit();
+    }
     Preemption.Scope yielding = workers.yieldUnless(engine.maintenance()::waitsForRoom);
     try {
       boolean worked = work(nowMillis);
@@ -199,6 +205,9 @@ public final class NodeMaintenance implements Flusher.Maintenance, Flusher.Liste
       return worked;
     } catch (IOException | DamagedDataException failed) {
       DamageCause read = DamageCause.in(failed);
+      if (read == null && DiskErrors.isOfFileLimit(failed)) {
+        throw new DiskFullException(failed.getMessage());
+      }
       if (read == null) {
         throw failed;
       }

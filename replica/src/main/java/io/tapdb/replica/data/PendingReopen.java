@@ -3,23 +3,27 @@ package io.tapdb.replica.data;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.StoreFiles;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tracks the read errors after which a node must reopen its data: those that stopped the commit
  * lane, perhaps in the middle of a change, or left the store refusing all flushes. The reopen is
- * due once the files have proved intact, which shows that the errors were transient. Thread-safe.
+ * due once the files have proved intact, which shows that the errors were transient. A lack of file
+ * descriptors is such an error too. Thread-safe.
  */
 public final class PendingReopen {
   private static final int LOG_REOPENING = 7310903;
 
   private final NodeData data;
   private final NodeLog log;
+  private final StoreFiles stores;
   private final Set<ScrubPass.FileName> causes = ConcurrentHashMap.newKeySet();
   private volatile Runnable interrupt = () -> {};
 
-  PendingReopen(NodeData data, NodeLog log) {
+  PendingReopen(NodeData data, NodeLog log, StoreFiles stores) {
+    this.stores = stores;
     this.data = data;
     this.log = log;
   }
@@ -32,6 +36,11 @@ public final class PendingReopen {
   /** Records a failed read, which must already have been reported to the {@link DamageRecord}. */
   public void causedBy(Damage.Kind kind, String file) {
     causes.add(new ScrubPass.FileName(kind, file));
+  }
+
+  /** Records that a store or the lane has stopped, because a file could not be opened. */
+  void causedByFileLimit() {
+    causedBy(Damage.Kind.STORE, "");
   }
 
   /**
@@ -53,7 +62,8 @@ public final class PendingReopen {
         && !data.damageState().isLost()
         // closing writes to the oplog, and would end the lock of fsync
         && !data.oplog().isDiskFull()
-        && !data.engine().maintenance().holdsWrites();
+        && !data.engine().maintenance().holdsWrites()
+        && stores.canOpenFiles();
   }
 
   /** Reopens the data, whose new engine accepts no writes yet, and then runs a task. */

@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.invariant.InvariantViolation;
+import io.tapdb.oplog.DiskErrors;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.atomic.LongAdder;
@@ -17,8 +18,8 @@ import java.util.function.Consumer;
  * them as they were.
  *
  * @param count counts these bugs
- * @param onFault stops the node; called if the store cannot be read although it is not damaged, and
- *     for a violated invariant, which an event loop would only log
+ * @param onFault stops the node; called if the store cannot be read although it is not damaged and
+ *     descriptors are free, and for a violated invariant, which an event loop would only log
  * @param damage answers failures that are no bugs, but caused by damaged files
  */
 public record InternalErrors(
@@ -36,6 +37,11 @@ public record InternalErrors(
   public TapdbException errorFor(String work, Throwable failure) {
     TapdbException known =
         failure instanceof TapdbException refused ? refused : damage.errorFor(failure);
+    if (known == null
+        && failure instanceof DamagedDataException
+        && DiskErrors.isOfFileLimit(failure)) {
+      return new TapdbException(ErrorCode.OPERATION_FAILED, failure.getMessage());
+    }
     return known != null ? known : report(work, failure);
   }
 

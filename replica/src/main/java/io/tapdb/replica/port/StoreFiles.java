@@ -33,6 +33,11 @@ public interface StoreFiles {
     return false;
   }
 
+  /** Whether the process has enough free file descriptors to open the stores again. */
+  default boolean canOpenFiles() {
+    return true;
+  }
+
   /** Data that are not replicated through the oplog. */
   StableStore localStore() throws IOException;
 

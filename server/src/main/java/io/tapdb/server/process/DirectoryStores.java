@@ -13,6 +13,7 @@ import io.tapdb.engine.store.io.ChronicleStableStore;
 import io.tapdb.engine.store.io.CopySpace;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
+import io.tapdb.oplog.io.Descriptors;
 import io.tapdb.replica.level.DirectoryMark;
 import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.StoreFiles;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 
 /** The stores of a node in its data directory, or in memory for the memory engine. */
 public final class DirectoryStores implements StoreFiles {
+  /** Stores that are opened again need few more descriptors than they gave back. */
+  private static final int FILES_TO_REOPEN = 64;
+
   private static final int LOCAL_CACHE_BYTES = 8 << 20;
   private static final long DISK_PAUSE_MILLIS = 1000;
 
@@ -112,6 +116,11 @@ public final class DirectoryStores implements StoreFiles {
   @Override
   public long storeBytes() {
     return CopySpace.taken(directory.part("base"));
+  }
+
+  @Override
+  public boolean canOpenFiles() {
+    return Descriptors.areFree(FILES_TO_REOPEN, directory.path());
   }
 
   @Override

@@ -161,7 +161,11 @@ final class Garbage {
     try (SstFileReader reader = new SstFileReader(options)) {
       reader.open(path);
       TableProperties of = reader.getTableProperties();
-      return new Counts(of.getNumEntries(), of.getNumDeletions(), of.getNumRangeDeletions(), of.getRawValueSize());
+      return new Counts(
+          of.getNumEntries(),
+          of.getNumDeletions(),
+          of.getNumRangeDeletions(),
+          of.getRawValueSize());
     } catch (RocksDBException unreadable) {
       return null;
     }

@@ -3,6 +3,7 @@ package io.tapdb.engine.store.io;
 
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.invariant.io.LargeBuffers;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.DiskFullException;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -77,10 +78,12 @@ final class RocksKeys {
   /**
    * Like {@link #toIoException}, for a failure to write only RocksDB's own metadata. RocksDB
    * recovers by itself from a full disk, but repeats any other background error until it is
-   * reopened, so only the former counts as a full disk.
+   * reopened. A node does that after a lack of descriptors, so only these two count as a full disk.
    */
   static IOException toMetadataIoException(RocksDBException failure) {
-    return isNoSpace(failure) ? toIoException(failure) : failed(failure);
+    return isNoSpace(failure) || DiskErrors.isOfFileLimit(failure)
+        ? toIoException(failure)
+        : failed(failure);
   }
 
   private static boolean isNoSpace(RocksDBException failure) {

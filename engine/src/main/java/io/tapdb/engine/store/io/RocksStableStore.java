@@ -9,6 +9,7 @@ import io.tapdb.engine.store.StableSnapshot;
 import io.tapdb.engine.store.StableStore;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.store.StoreFile;
+import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -402,6 +403,18 @@ public final class RocksStableStore implements StableStore {
   @Override
   public boolean needsReopening() {
     return gauges.hasBackgroundErrors();
+  }
+
+  /** RocksDB answers every write, also an empty one, with the error that has stopped it. */
+  @Override
+  public boolean isStoppedByFileLimit() {
+    try (WriteBatch nothing = new WriteBatch();
+        WriteOptions unlogged = new WriteOptions().setDisableWAL(true).setNoSlowdown(true)) {
+      db.write(unlogged, nothing);
+      return false;
+    } catch (RocksDBException refused) {
+      return DiskErrors.isOfFileLimit(refused);
+    }
   }
 
   @Override

@@ -32,7 +32,7 @@ final class StoreDamagedException extends DamagedDataException {
 
   private static String advice(RocksDBException cause) {
     return DiskFullException.isReportedBy(cause.getMessage())
-        ? "nothing is damaged; fix that and restart the node"
+        ? "nothing is damaged; the node goes on when that has passed"
         : "check the disk, whose errors may pass; only if they last, restore this member from"
             + " another one or from a backup";
   }
