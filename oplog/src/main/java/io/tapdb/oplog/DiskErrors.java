@@ -23,7 +23,7 @@ public final class DiskErrors {
     return isOfMedium(String.valueOf(failure.getMessage()));
   }
 
-  /** Whether a failure, or its cause, is that no more files can be opened for now. */
+  /** Whether a failure, or its cause, is that no more files can be opened. */
   public static boolean isOfFileLimit(Throwable failure) {
     // the chain of causes may contain a cycle
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)

@@ -180,24 +180,19 @@ public final class NodeData {
    */
   public void freezeOrStop(Throwable failure, Damage.Notice noticedBy) {
     DamageCause cause = DamageCause.in(failure);
-    if (cause == null && now != null && DiskErrors.isOfFileLimit(failure)) {
-      damageState.freeze();
-      now.freeze(settings.isMember());
-      pendingReopen.causedByFileLimit();
-      return;
-    }
-    if (cause == null || now == null) {
+    if (now == null || (cause == null && !DiskErrors.isOfFileLimit(failure))) {
       ports.onFault().accept(failure);
       return;
     }
-    if (cause.kind() == Damage.Kind.LOCAL_STORE) {
+    Damage.Kind kind = cause == null ? Damage.Kind.STORE : cause.kind();
+    if (kind == Damage.Kind.LOCAL_STORE) {
       now.engine().freezeLocal();
     } else {
       damageState.freeze();
       now.freeze(settings.isMember());
     }
     damage.met(failure, noticedBy);
-    pendingReopen.causedBy(cause.kind(), cause.file());
+    pendingReopen.causedBy(kind, cause == null ? "" : cause.file());
   }
 
   private void durable(OpTime durable) {
