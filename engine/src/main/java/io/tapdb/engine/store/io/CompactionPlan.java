@@ -90,7 +90,7 @@ final class CompactionPlan {
     // a flush replaces blocks of a time series without a tombstone; under load RocksDB merges them
     boolean replacesBlocks =
         !now.busy() && file.hasTimeSeries() && stack.getLast().level() > file.level();
-    return replacesBlocks ? Math.max(hidden, file.bytes()) : hidden;
+    return replacesBlocks ? Math.max(hidden, (double) file.bytes()) : hidden;
   }
 
   /** Files that have other tables too are left out, so that the waste is never overrated. */
@@ -118,7 +118,8 @@ final class CompactionPlan {
     for (Top top : tops.values()) {
       long rewritten = rewrittenWith(top);
       boolean drops = now.droppedBytes() > 0 && top.file().counts().droppedRanges() > 0;
-      double freed = Math.min(top.bytes(), wasteIn(top) + (drops ? now.droppedBytes() : 0));
+      double freed =
+          Math.min((double) top.bytes(), wasteIn(top) + (drops ? now.droppedBytes() : 0));
       boolean pays =
           (drops && !now.busy()) || freed * (now.busy() ? BUSY_SHARE : QUIET_SHARE) >= rewritten;
       if (pays && (rewritten - freed) * SHARE_OF_FREE <= now.freeBytes()) {
