@@ -78,7 +78,11 @@ public final class FileDisk implements LogDisk {
 
   @Override
   public List<String> list() throws IOException {
-    try (Stream<Path> paths = Descriptors.await(() -> Files.list(directory))) {
+    return Descriptors.await(this::listOnce);
+  }
+
+  private List<String> listOnce() throws IOException {
+    try (Stream<Path> paths = Files.list(directory)) {
       return paths
           .map(path -> path.getFileName().toString())
           .filter(name -> !name.equals(ROOM))
