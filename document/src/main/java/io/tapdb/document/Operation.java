@@ -85,6 +85,11 @@ public interface Operation {
     return new TapdbException(ErrorCode.BAD_VALUE, "JavaScript is not allowed in this context");
   }
 
+  /** Whether a lack of memory that others have caused may end it; if not, it waits for that. */
+  default boolean mayBeRefused() {
+    return this != UNSTOPPABLE;
+  }
+
   /** Whether it may write while the writes of users are blocked. */
   default boolean bypassesWriteBlock() {
     return false;

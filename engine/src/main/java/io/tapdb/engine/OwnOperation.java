@@ -44,6 +44,11 @@ final class OwnOperation implements Operation {
   public void checkForInterrupt() {}
 
   @Override
+  public boolean mayBeRefused() {
+    return false;
+  }
+
+  @Override
   public WorkMeter meter() {
     return meter;
   }

@@ -86,10 +86,14 @@ final class RecordReader {
   /** A copy of the payload. */
   byte[] payload() throws IOException {
     int from = at(position) + RecordFormat.HEADER_BYTES;
-    if (!isLarge()) {
-      return Arrays.copyOfRange(window, from, from + payloadBytes());
-    }
-    byte[] payload = LargeBuffers.allocate(payloadBytes());
+    return isLarge()
+        ? LargeBuffers.take(payloadBytes(), this::shrink, this::loadPayload)
+        : Arrays.copyOfRange(window, from, from + payloadBytes());
+  }
+
+  /** Reads a large payload, for a caller that has passed the gate. */
+  byte[] loadPayload() throws IOException {
+    byte[] payload = new byte[payloadBytes()];
     read(position + RecordFormat.HEADER_BYTES, payload, payload.length);
     if (RecordFormat.crc(window, at(position), payload) != checksum()) {
       throw new OplogDamagedException("a record of the oplog has changed while it was read");

@@ -36,7 +36,7 @@ final class SharedPayloads {
     byte[] payload = find(place);
     if (payload == null) {
       copies.values().removeIf(each -> each.refersTo(null));
-      payload = record.payload();
+      payload = record.loadPayload();
       copies.put(place, new WeakReference<>(payload));
     }
     return payload;

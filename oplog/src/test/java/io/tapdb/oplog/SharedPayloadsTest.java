@@ -54,6 +54,7 @@ class SharedPayloadsTest {
   void readersShareOneCopy() throws IOException {
     byte[] first = second();
     assertThat(first).isEqualTo(LARGE).isSameAs(second()).isSameAs(oplog.entry(Entries.at(1)));
+    assertThat(buffers).containsExactly((long) LARGE.length);
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.testkit.Mutant;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,10 +60,6 @@ class UngatedArraysTest {
   void thePathsWhoseGateIsTakenOutAreFound() throws IOException, ClassNotFoundException {
     Mutant ungated =
         Mutant.of(
-                Class.forName("io.tapdb.oplog.RecordReader"),
-                "LargeBuffers.allocate(payloadBytes())",
-                "new byte[payloadBytes()]")
-            .and(
                 Class.forName("io.tapdb.oplog.SharedPayloads"),
                 "LargeBuffers.take(record.payloadBytes(), record::shrink, () -> load(place, record))",
                 "load(place, record)")
@@ -84,7 +81,7 @@ class UngatedArraysTest {
       work.readOplog();
 
       assertThatThrownBy(LargeArrays.of(set)::checkAllGated)
-          .hasMessageContainingAll("RecordReader.payload", "Arena.read", "DocWriter.reserve");
+          .hasMessageContainingAll("RecordReader.loadPayload", "Arena.read", "DocWriter.reserve");
     }
   }
 

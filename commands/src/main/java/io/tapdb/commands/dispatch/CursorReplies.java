@@ -85,12 +85,18 @@ public final class CursorReplies {
         cursor.close();
       }
     }
-    reply.close().put("id", id).put("ns", namespace.toString());
-    if (first.at().isPinned()) {
-      reply.putTimestamp("atClusterTime", first.at().timestamp());
-    }
-    writePlace(cursor.resumeToken(), reply);
-    invocation.reply(reply.close());
+    long openId = id;
+    // an error would leave a cursor whose id nobody knows
+    Preemption.serve(
+        Preemption.OWN_WORK,
+        () -> {
+          reply.close().put("id", openId).put("ns", namespace.toString());
+          if (first.at().isPinned()) {
+            reply.putTimestamp("atClusterTime", first.at().timestamp());
+          }
+          writePlace(cursor.resumeToken(), reply);
+          invocation.reply(reply.close());
+        });
   }
 
   /**

@@ -206,6 +206,12 @@ public final class BufferQueue {
     }
     endLease(task);
     hasTaskEnded |= task.hasBuffers();
+    endedWithLease(task);
+  }
+
+  /** Forgets a task whose buffer is still in use, and leaves its lease to expire. */
+  public void endedWithLease(Task task) {
+    withdraw(task);
     begunOverdrawn = task.equals(begunOverdrawn) ? null : begunOverdrawn;
   }
 

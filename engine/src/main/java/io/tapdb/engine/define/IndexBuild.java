@@ -4,6 +4,7 @@ package io.tapdb.engine.define;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.HeapShortage;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.StoppableTask;
 import io.tapdb.engine.write.WriteListener;
@@ -105,12 +106,22 @@ public final class IndexBuild {
             lane.submit(
                 new StoppableTask<>(chunk, operation),
                 false,
-                WriteListener.of((answer, at) -> then.accept(answer), this::giveUp));
+                WriteListener.of(
+                    (answer, at) -> then.accept(answer), why -> failed(chunk, then, why)));
           } catch (RuntimeException failed) {
             // planning changes nothing, so even a bug concerns only this build
             giveUp(failed);
           }
         });
+  }
+
+  /** Hours of work are not given up because others have filled the heap for a while. */
+  private <R> void failed(WriteTask<R> chunk, Consumer<R> then, RuntimeException failure) {
+    if (failure instanceof TapdbException refused && HeapShortage.is(refused)) {
+      run(chunk, then);
+    } else {
+      giveUp(failure);
+    }
   }
 
   private void show() {

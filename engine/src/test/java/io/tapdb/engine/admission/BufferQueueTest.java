@@ -102,6 +102,15 @@ class BufferQueueTest {
   }
 
   @Test
+  void aTaskThatLeavesItsLeaseBehindKeepsNobodyFromOverdrawing() {
+    heap = holding(480);
+    queue.endedWithLease(admitted(50));
+    Task next = waiting(50);
+    now += LEASE_NANOS;
+    assertThat(queue.advance(heap, now)).containsExactly(next);
+  }
+
+  @Test
   void aWaitIsInVainOnlyIfTheQueueStands() {
     heap = holding(700);
     Task first = waiting(50);

@@ -59,6 +59,11 @@ final class OriginReader {
           public void silent(String reason) {
             silence = reason;
           }
+
+          @Override
+          public void waitsForMemory() {
+            askedNanos = clock.nanos();
+          }
         });
   }
 

@@ -5,6 +5,8 @@ import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.replica.port.Workers;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 
 /**
  * Charges a reader for a {@link FeedMessage#isLarge large} round until it is done with it. A round
@@ -16,21 +18,48 @@ final class ChargedSource implements FeedSource {
   private static final long PAUSE_MILLIS = 50;
 
   private final FeedSource source;
-  private final MemoryAccount account;
+  private final Turns turns;
   private final Workers workers;
   private final Reservation memory;
   private volatile boolean closed;
 
-  /**
-   * A source that reads from another.
-   *
-   * @param account of the large rounds of all readers, and of nothing else
-   */
-  ChargedSource(FeedSource source, MemoryAccount account, Workers workers) {
+  /** The memory for the large rounds of all readers, and the order of those that wait for it. */
+  static final class Turns {
+    private final MemoryAccount account;
+    private final SequencedSet<Reservation> waiting = new LinkedHashSet<>();
+
+    Turns(MemoryAccount account) {
+      this.account = account;
+    }
+
+    /** Reserves so many bytes in all, or keeps the reader's place. A round alone always fits. */
+    private synchronized boolean tryReserve(Reservation memory, long bytes) {
+      long more = bytes - memory.bytes();
+      if (more <= 0) {
+        return true;
+      }
+      waiting.add(memory);
+      if (!waiting.getFirst().equals(memory)) {
+        return false;
+      }
+      if (account.used() == memory.bytes()) {
+        memory.growAnyway(more);
+      } else if (!memory.tryGrow(more)) {
+        return false;
+      }
+      return waiting.remove(memory);
+    }
+
+    private synchronized void leave(Reservation memory) {
+      waiting.remove(memory);
+    }
+  }
+
+  ChargedSource(FeedSource source, Turns turns, Workers workers) {
     this.source = source;
-    this.account = account;
+    this.turns = turns;
     this.workers = workers;
-    this.memory = account.open();
+    this.memory = turns.account.open();
   }
 
   @Override
@@ -39,15 +68,12 @@ final class ChargedSource implements FeedSource {
     source.ask(request, new Charging(request, listener));
   }
 
-  /** A round always fits when it is alone. */
   private boolean tryReserve(long bytes) {
-    synchronized (account) {
-      if (account.used() == memory.bytes()) {
-        memory.growAnyway(bytes - memory.bytes());
-        return true;
-      }
-      return bytes <= memory.bytes() || memory.tryGrow(bytes - memory.bytes());
+    boolean reserved = turns.tryReserve(memory, bytes);
+    if (closed) {
+      turns.leave(memory);
     }
+    return reserved;
   }
 
   @Override
@@ -59,6 +85,7 @@ final class ChargedSource implements FeedSource {
   public void close() {
     closed = true;
     memory.close();
+    turns.leave(memory);
     source.close();
   }
 
@@ -80,7 +107,8 @@ final class ChargedSource implements FeedSource {
       if (bytes == 0 || tryReserve(bytes)) {
         listener.received(round);
       } else {
-        silent("this member waits for memory for a large round");
+        release();
+        listener.waitsForMemory();
         awaitMemory(bytes);
       }
     }
@@ -95,6 +123,7 @@ final class ChargedSource implements FeedSource {
             if (tryReserve(bytes)) {
               source.ask(request, this);
             } else {
+              listener.waitsForMemory();
               awaitMemory(bytes);
             }
           });

@@ -15,6 +15,9 @@ public interface FeedSource extends AutoCloseable {
 
     /** No member has answered so far; the request goes on. */
     default void silent(String reason) {}
+
+    /** The origin answers, but its round has to wait for memory here; the request goes on. */
+    default void waitsForMemory() {}
   }
 
   /** Asks for one round, until there is an answer or the source is closed. One at a time. */

@@ -20,7 +20,7 @@ public final class Feeds {
   private final FeedContext context;
   private final InternalErrors bugs;
   private final MemoryAccount memory;
-  private final MemoryAccount largeRounds;
+  private final ChargedSource.Turns largeRounds;
   private final EntrySignal entries;
   private final FeedHolds holds;
   private final NamedReaders readers;
@@ -36,7 +36,7 @@ public final class Feeds {
     this.context = context;
     this.bugs = bugs;
     this.memory = memory;
-    this.largeRounds = memory.child("largeRounds", memory.limit() / 3);
+    this.largeRounds = new ChargedSource.Turns(memory.child("largeRounds", memory.limit() / 3));
     this.entries = new EntrySignal(context.tail());
     this.holds = new FeedHolds(context);
     this.readers = new NamedReaders(context, holds);

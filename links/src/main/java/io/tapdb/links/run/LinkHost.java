@@ -4,7 +4,6 @@ package io.tapdb.links.run;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.election.config.SetConfig;
-import io.tapdb.engine.admission.HeapShortage;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.request.ReadAt;
@@ -108,7 +107,6 @@ public record LinkHost(NodeData data, Membership member, ProcessFacts process, F
     return refused.code() == ErrorCode.NOT_WRITABLE_PRIMARY
         || refused.code() == ErrorCode.NOT_PRIMARY_OR_SECONDARY
         || refused.code() == ErrorCode.INTERRUPTED_DUE_TO_REPL_STATE_CHANGE
-        || refused.code() == ErrorCode.INTERRUPTED_AT_SHUTDOWN
-        || HeapShortage.is(refused);
+        || refused.code() == ErrorCode.INTERRUPTED_AT_SHUTDOWN;
   }
 }

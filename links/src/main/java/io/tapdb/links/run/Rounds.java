@@ -57,6 +57,12 @@ final class Rounds {
           public void silent(String reason) {
             pulse.silent(reason);
           }
+
+          @Override
+          public void waitsForMemory() {
+            pulse.answered();
+            pulse.asked();
+          }
         });
   }
 

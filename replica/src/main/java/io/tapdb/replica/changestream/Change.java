@@ -7,9 +7,11 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
+import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.IdleOptions;
 import io.tapdb.engine.catalog.SearchIndexEntry;
 import io.tapdb.engine.catalog.TimeSeries;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.replica.data.ModifyDescription;
 import io.tapdb.replica.data.ShownCommands;
 import java.lang.ref.WeakReference;
@@ -196,7 +198,21 @@ final class Change {
   /**
    * The event, made once for all streams; null if its paths make it much larger than the change.
    */
-  synchronized Doc sharedEvent(boolean expanded) {
+  Doc sharedEvent(boolean expanded) {
+    if (bytes() < LargeBuffers.MIN_BYTES) {
+      return makeOnce(expanded);
+    }
+    // not under the lock, for which other streams would wait beyond their limits of time
+    LargeBuffers.admit(bytes());
+    Preemption.disable();
+    try {
+      return makeOnce(expanded);
+    } finally {
+      Preemption.enable();
+    }
+  }
+
+  private synchronized Doc makeOnce(boolean expanded) {
     int kind = expanded ? 1 : 0;
     if (events[kind] == null && !isInflated) {
       events[kind] = make(expanded, false, 2 * bytes() + FRAME_BYTES);

@@ -2,6 +2,8 @@
 package io.tapdb.search.index;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.admission.io.Preemption;
+import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.search.schema.RecordField;
 import io.tapdb.search.schema.WriterUse;
 import java.io.IOException;
@@ -98,7 +100,14 @@ record Segment(
     long bytes = 0;
     for (Map.Entry<Long, Doc> each : records.entrySet()) {
       Doc record = each.getValue();
-      var unused = blocks.write(writer, mapper, each.getKey(), record, blocks.hash(record), false);
+      // a refusal while it is analysed would be taken for a flaw of the record
+      LargeBuffers.admit(record.length());
+      Preemption.disable();
+      try {
+        var unused = blocks.write(writer, mapper, each.getKey(), record, blocks.hash(record), false);
+      } finally {
+        Preemption.enable();
+      }
       bytes += record.length();
     }
     List<LeafReaderContext> leaves = DirectoryReader.open(writer).leaves();

@@ -60,11 +60,14 @@ final class BufferGate {
    * @throws io.tapdb.document.TapdbException if there is no room
    */
   void admitAtOnce(long bytes) {
-    // its lease is left to expire
     Visitor once = new Visitor();
     if (!once.ask(bytes)) {
       collectIfWanted();
-      if (!once.withdraw()) {
+    }
+    synchronized (this) {
+      boolean refused = queue.isWaiting(once);
+      queue.endedWithLease(once);
+      if (refused) {
         throw HeapShortage.refusal(bytes);
       }
     }
@@ -125,19 +128,20 @@ final class BufferGate {
     /**
      * Waits for the room that it has asked for.
      *
-     * @param request that is interrupted or refused here; {@link Operation#UNSTOPPABLE} for work
-     *     that goes on in the end, with or without room
+     * @param request goes on in the end, with or without room, unless it may be refused
      */
     void await(long bytes, Operation request, Runnable beforeWaiting) {
       try {
         ShortOperation.requireTimeIfLimited(request);
         beforeWaiting.run();
-        while (isWaiting(bytes, request != Operation.UNSTOPPABLE)) {
+        while (isWaiting(bytes, request.mayBeRefused())) {
           request.checkForInterrupt();
           LockSupport.parkNanos(this, CHECK_NANOS);
         }
       } finally {
-        var unused = withdraw();
+        synchronized (BufferGate.this) {
+          queue.withdraw(this);
+        }
       }
     }
 
@@ -160,15 +164,6 @@ final class BufferGate {
     private boolean isFirst() {
       synchronized (BufferGate.this) {
         return queue.isFirst(this);
-      }
-    }
-
-    /** Returns whether it has got its room before. */
-    private boolean withdraw() {
-      synchronized (BufferGate.this) {
-        boolean admitted = !queue.isWaiting(this);
-        queue.withdraw(this);
-        return admitted;
       }
     }
 

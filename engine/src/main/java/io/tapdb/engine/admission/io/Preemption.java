@@ -129,7 +129,7 @@ public final class Preemption implements LargeBuffers.Gate {
   @Override
   public boolean await(BooleanSupplier charge) {
     Operation request = disabled == 0 ? served.get() : Operation.UNSTOPPABLE;
-    return request != Operation.UNSTOPPABLE && scheduler.await(charge, request);
+    return request.mayBeRefused() && scheduler.await(charge, request);
   }
 
   /** See {@link Scheduler#countLongWrite}. */

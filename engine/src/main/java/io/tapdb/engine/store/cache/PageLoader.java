@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.cache;
 
-import io.tapdb.document.WouldBlock;
 import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
@@ -147,7 +146,7 @@ final class PageLoader implements AutoCloseable {
         }
         start = earlier;
       }
-    } catch (WouldBlock enough) {
+    } catch (EnoughSkipped enough) {
       return Keys.after(reached);
     }
     return gap.low();
@@ -175,7 +174,7 @@ final class PageLoader implements AutoCloseable {
   private void step() {
     try {
       key = stored.next() ? stored.key() : null;
-    } catch (WouldBlock enough) {
+    } catch (EnoughSkipped enough) {
       key = null;
       storedEnd = reached;
     }
@@ -196,7 +195,16 @@ final class PageLoader implements AutoCloseable {
   private void skipped(EntryCursor cursor) {
     reached = cursor.key();
     if (--skipsLeft < 0 && reached.length < Run.MAX_KEY_BYTES) {
-      throw WouldBlock.INSTANCE;
+      throw new EnoughSkipped();
+    }
+  }
+
+  /** Ends a read that has passed too many deleted entries. */
+  private static final class EnoughSkipped extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    EnoughSkipped() {
+      super(null, null, false, false);
     }
   }
 

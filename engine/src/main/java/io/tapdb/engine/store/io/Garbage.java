@@ -5,6 +5,7 @@ import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.io.CompactionPlan.Live;
 import io.tapdb.engine.store.io.SstFile.Counts;
+import io.tapdb.invariant.io.LargeBuffers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -47,6 +48,11 @@ final class Garbage {
   Garbage(RocksDB db, Options options) {
     this.db = db;
     this.options = options;
+  }
+
+  /** RocksDB copies the first and the last key of each file, which {@link LongKeys} limits. */
+  static List<LiveFileMetaData> listFiles(RocksDB db) {
+    return LargeBuffers.take(LargeBuffers.MIN_BYTES, db::getLiveFilesMetaData);
   }
 
   /** The sequence number of the oldest snapshot. */
@@ -102,7 +108,7 @@ final class Garbage {
   /** Whether files of some size have only keys from {@code low} and below {@code high}. */
   boolean hasFilesBetween(byte[] low, byte[] high) {
     long bytes = 0;
-    for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
+    for (LiveFileMetaData file : listFiles(db)) {
       if (Arrays.compareUnsigned(low, file.smallestKey()) <= 0
           && Arrays.compareUnsigned(file.largestKey(), high) < 0) {
         bytes += file.size();
@@ -135,7 +141,7 @@ final class Garbage {
   private synchronized List<SstFile> files() {
     Map<String, Counts> present = new HashMap<>();
     List<SstFile> files = new ArrayList<>();
-    for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
+    for (LiveFileMetaData file : listFiles(db)) {
       Counts counts = counted.computeIfAbsent(file.fileName(), name -> count(file.path() + name));
       if (counts != null) {
         present.put(file.fileName(), counts);

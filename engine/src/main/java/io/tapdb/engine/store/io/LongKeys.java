@@ -205,7 +205,7 @@ final class LongKeys {
   private Ends measure() throws IOException {
     Ends ends = new Ends();
     if (COPIES * manifestBytes() > limit / 3) {
-      for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
+      for (LiveFileMetaData file : Garbage.listFiles(db)) {
         ends.add(file.smallestKey(), file.largestKey(), file.size());
       }
     }

@@ -319,10 +319,12 @@ final class RocksSnapshot implements StableSnapshot {
         } else {
           iterator.seek(key);
         }
-        // many newer versions may stop the seek, and then there is no value to read
+        // many newer versions may stop the seek; if going on throws, it stays without an entry
+        positioned = true;
         if (!iterator.isValid() && !skipDeleted()) {
           throw new IllegalStateException("a key has vanished from a snapshot");
         }
+        positioned = false;
       }
       return iterator;
     }

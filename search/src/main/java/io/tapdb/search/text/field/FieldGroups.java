@@ -2,7 +2,6 @@
 package io.tapdb.search.text.field;
 
 import io.tapdb.document.TapdbException;
-import io.tapdb.document.TransientError;
 import io.tapdb.search.schema.Omissions;
 import io.tapdb.search.schema.UnknownValues;
 import io.tapdb.search.text.analysis.Analysis;
@@ -141,10 +140,6 @@ final class FieldGroups {
       try {
         vocabulary.add(group.fields);
       } catch (TapdbException refused) {
-        // a query that indexes changes may be killed or refused, which says nothing of the text
-        if (TransientError.isAny(refused.code().code())) {
-          throw refused;
-        }
         group.leaveOut(refused.getMessage());
       }
     }
