@@ -122,9 +122,7 @@ final class NodeAssembly {
             ports, settings, files, rules.transactions(), memory, UserDirectoryCache::tryReading);
     this.operations =
         new OperationRegistry(ports.clock(), memory, new NodeScripting(ports, parameters, data));
-    this.cursors =
-        new Cursors(
-            ports.random(), ports.clock(), settings.limits().openCursors(), memory.cursors());
+    this.cursors = new Cursors(ports.random(), ports.clock(), Cursors.BASE_BYTES, memory.cursors());
     data.pendingReopen().interruptBy(this::interrupt);
   }
 

@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.replica.changestream.Signal;
+import io.tapdb.replica.node.CursorOpener;
 import io.tapdb.replica.node.OpenCursor;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,12 @@ class BrokenCursorTest {
     TestNode node = TestNode.start();
     EndlessRecursion broken = new EndlessRecursion();
     OpenCursor.Keeping keeping = new OpenCursor.Keeping(false, Signal.NONE, Doc.EMPTY);
-    long id = node.node().context().cursors().add(new Namespace("test", "c"), broken, keeping).id();
+    long id =
+        node.node()
+            .context()
+            .cursors()
+            .add(new Namespace("test", "c"), broken, keeping, new CursorOpener("test", "", null))
+            .id();
     String getMore = "{getMore: {$numberLong: '" + id + "'}, collection: 'c'}";
 
     node.fails("test", 1, getMore);

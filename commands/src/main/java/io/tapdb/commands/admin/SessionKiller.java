@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 /** Stops the operations and cursors of sessions. */
 public record SessionKiller(
     NodeData data, OperationRegistry operations, Cursors cursors, OpenTransactions transactions) {
-  /** Closes the cursors of those sessions, and aborts their transactions. */
-  void end(Predicate<SessionId> sessions) {
-    cursors.killOf(sessions);
-    transactions.endOf(sessions);
+  /** Closes the cursors of a session, and aborts its transaction. */
+  void end(SessionId session) {
+    cursors.killOf(session);
+    transactions.endOf(session);
   }
 
   /**
@@ -32,6 +32,7 @@ public record SessionKiller(
       }
     }
     data.use(() -> data.engine().failKilledWrites());
-    end(sessions);
+    cursors.sessions().stream().filter(sessions).forEach(cursors::killOf);
+    transactions.endOf(sessions);
   }
 }

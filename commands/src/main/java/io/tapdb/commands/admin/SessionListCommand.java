@@ -40,7 +40,7 @@ public final class SessionListCommand extends Command {
         Action.IMPERSONATE,
         (invocation, sessions) -> {
           sessions.forEach(known::end);
-          end.end(sessions::contains);
+          sessions.forEach(end::end);
         });
   }
 

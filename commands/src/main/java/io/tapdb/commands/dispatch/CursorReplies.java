@@ -9,6 +9,7 @@ import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.request.ReplyRoom;
 import io.tapdb.replica.changestream.Signal;
+import io.tapdb.replica.node.CursorOpener;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpCounters;
 import io.tapdb.replica.node.OpenCursor;
@@ -65,10 +66,11 @@ public final class CursorReplies {
       invocation.operation().returned(count);
       if (!first.single() && !cursor.isExhausted()) {
         cursor.detach();
-        OpenCursor open = cursors.add(namespace, cursor, first.keeping());
+        CursorOpener opener =
+            CursorOpener.of(invocation.connection(), invocation.identity(), invocation.session());
+        OpenCursor open = cursors.add(namespace, cursor, first.keeping(), opener);
         invocation.cursorExecution(open.execution());
         open.owner(CursorPrivileges.owner(invocation, namespace));
-        open.session(invocation.session());
         if (invocation.transaction() != null) {
           open.transaction(invocation.transaction().number());
           invocation.transactionUse().keepsCursor();

@@ -18,9 +18,7 @@ import io.tapdb.replica.session.OpenTransactions;
 import io.tapdb.replica.session.Sessions;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -86,8 +84,7 @@ public final class SessionSweep {
 
   private void pass() {
     long idle = parameters.sessionTimeoutMinutes.get() * 60_000;
-    Set<SessionId> expired = new HashSet<>(sessions.expire(idle));
-    cursors.killOf(expired::contains);
+    sessions.expire(idle).forEach(cursors::killOf);
     // also of sessions that were ended while one of their requests was on its way
     transactions.endOf(session -> !sessions.has(session));
     data.use(() -> sample(idle));

@@ -26,7 +26,6 @@ class BoundsTest {
         usual.nesting(),
         usual.batchStatements(),
         100,
-        usual.openCursors(),
         new MemoryShares(
             shares.clients(),
             shares.connections(),

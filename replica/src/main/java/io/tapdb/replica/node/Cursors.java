@@ -4,6 +4,7 @@ package io.tapdb.replica.node;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.session.SessionId;
@@ -14,18 +15,18 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The open cursors by id. Their number and their memory are limited, and idle cursors time out.
- * Thread-safe.
+ * The open cursors by id. Their memory is limited, at the cost of the client that holds the most
+ * ({@link CursorHoldings}), and idle cursors time out. Thread-safe.
  */
 public final class Cursors {
+  /** What an idle cursor holds whatever its query: its own objects, and its entries here. */
+  public static final int BASE_BYTES = 3072;
+
   private final Map<Long, OpenCursor> open = new ConcurrentHashMap<>();
-  private final AtomicInteger places = new AtomicInteger();
   private final LongAdder timedOut = new LongAdder();
 
   /** The last ids that {@link #killForMemory} was called with. */
@@ -33,52 +34,74 @@ public final class Cursors {
 
   private final RandomGenerator random;
   private final NodeClock clock;
-  private final int limit;
+  private final int baseBytes;
+  private final CursorHoldings holdings;
   private final MemoryAccount memory;
 
   /**
    * Creates an empty registry.
    *
    * @param random thread-safe
-   * @param limit the maximum number of cursors
+   * @param baseBytes what each cursor is charged besides its content
    * @param memory where the cursors are charged for what they hold
    */
-  public Cursors(RandomGenerator random, NodeClock clock, int limit, MemoryAccount memory) {
+  public Cursors(RandomGenerator random, NodeClock clock, int baseBytes, MemoryAccount memory) {
     this.random = random;
     this.clock = clock;
-    this.limit = limit;
+    this.baseBytes = baseBytes;
+    this.holdings = new CursorHoldings(memory.limit());
     this.memory = memory;
   }
 
   /**
    * Keeps a detached cursor for later requests.
    *
-   * @throws TapdbException {@link ErrorCode#RESOURCE_EXHAUSTED} if there are too many, {@link
-   *     ErrorCode#EXCEEDED_MEMORY_LIMIT} if they use too much memory; the caller then still owns
-   *     the cursor
+   * @throws TapdbException {@link ErrorCode#EXCEEDED_MEMORY_LIMIT} if there is no room for it; the
+   *     caller then still owns the cursor
    */
-  public OpenCursor add(Namespace namespace, QueryCursor cursor, OpenCursor.Keeping keeping) {
-    if (places.incrementAndGet() > limit) {
-      places.decrementAndGet();
-      throw new TapdbException(
-          ErrorCode.RESOURCE_EXHAUSTED,
-          "there are " + limit + " open cursors already; read them to their end or kill them");
-    }
+  public OpenCursor add(
+      Namespace namespace, QueryCursor cursor, OpenCursor.Keeping keeping, CursorOpener opener) {
     while (true) {
       long drawn = random.nextLong() >>> 1;
       long id = cursor.resumeToken() == null ? drawn | 1 : (drawn | 2) & ~1L;
       OpenCursor added =
-          new OpenCursor(id, namespace, cursor, keeping, memory.open(), clock.millis());
+          new OpenCursor(id, namespace, cursor, keeping, opener, memory.open(), clock.millis());
       if (open.putIfAbsent(id, added) == null) {
+        holdings.add(opener, id);
+        if (added.isKilled()) {
+          // by closeAll, before it was entered
+          holdings.remove(opener, id);
+        }
         try {
-          added.charge();
+          charge(added);
         } catch (TapdbException tooMuch) {
           remove(added);
           throw tooMuch;
         }
+        giveBack(added);
         return added;
       }
     }
+  }
+
+  /** Charges what a cursor holds now, and closes those of a larger client if it has to. */
+  private void charge(OpenCursor cursor) {
+    Reservation held = cursor.memory();
+    long more = baseBytes + cursor.contentBytes() - held.bytes();
+    if (more < 0) {
+      held.shrink(-more);
+    }
+    while (more > 0 && !held.tryGrow(more)) {
+      // if the cursors hold little, it is others who have taken the memory of clients
+      boolean areCause = memory.used() + more > memory.limit() / 2;
+      Long payer = areCause ? holdings.payerFor(cursor.opener(), cursor.id(), more) : null;
+      if (payer == null) {
+        held.grow(more, "one of the open cursors (read or kill others, or sort by an index)");
+        break;
+      }
+      var unused = killForMemory(payer);
+    }
+    holdings.used(cursor.opener(), cursor.id(), held.bytes());
   }
 
   /** Whether a cursor is open and waits for data at its end. */
@@ -128,7 +151,9 @@ public final class Cursors {
       // drivers resume a change stream whose cursor is not found
       return new TapdbException(
           isOfStream(id) ? ErrorCode.CURSOR_NOT_FOUND : ErrorCode.EXCEEDED_MEMORY_LIMIT,
-          "cursor id " + id + " was closed because the heap of the node was nearly full");
+          "cursor id "
+              + id
+              + " was closed because the heap of the node was nearly full, or the memory for cursors was, of which its client held the most");
     }
     return new TapdbException(ErrorCode.CURSOR_NOT_FOUND, "cursor id " + id + " not found");
   }
@@ -141,11 +166,15 @@ public final class Cursors {
    */
   public void checkIn(OpenCursor cursor) {
     try {
-      cursor.charge();
+      charge(cursor);
     } catch (TapdbException tooMuch) {
       finish(cursor);
       throw tooMuch;
     }
+    giveBack(cursor);
+  }
+
+  private void giveBack(OpenCursor cursor) {
     if (cursor.checkIn(clock.millis())) {
       cursor.cursor().close();
     }
@@ -158,8 +187,8 @@ public final class Cursors {
   }
 
   private void remove(OpenCursor cursor) {
+    holdings.remove(cursor.opener(), cursor.id());
     if (open.remove(cursor.id()) != null) {
-      places.decrementAndGet();
       cursor.release();
     }
   }
@@ -182,7 +211,7 @@ public final class Cursors {
     return true;
   }
 
-  /** Like {@link #kill}, but its client learns that the heap was full. */
+  /** Like {@link #kill}, but its client learns that memory was short. */
   boolean killForMemory(long id) {
     while (!killedForMemory.offer(id)) {
       killedForMemory.poll();
@@ -190,23 +219,22 @@ public final class Cursors {
     return kill(id);
   }
 
-  /** Kills the cursors of those sessions. */
-  public void killOf(Predicate<SessionId> sessions) {
-    for (OpenCursor each : List.copyOf(open.values())) {
-      SessionId session = each.session();
-      if (session != null && sessions.test(session)) {
-        kill(each.id());
-      }
-    }
+  /** Kills the cursors of a session. */
+  public void killOf(SessionId session) {
+    holdings.of(session).forEach(this::kill);
+  }
+
+  /** The sessions that have cursors. */
+  public List<SessionId> sessions() {
+    return holdings.sessions();
   }
 
   /** Kills the cursors that a session has opened in transactions up to that number. */
   public void killInTransactionsOf(SessionId session, long number) {
-    for (OpenCursor each : List.copyOf(open.values())) {
-      if (each.transaction() >= 0
-          && each.transaction() <= number
-          && session.equals(each.session())) {
-        kill(each.id());
+    for (long id : holdings.of(session)) {
+      OpenCursor each = open.get(id);
+      if (each != null && each.transaction() >= 0 && each.transaction() <= number) {
+        kill(id);
       }
     }
   }

@@ -24,9 +24,9 @@ public final class OpenCursor {
   private final Namespace namespace;
   private final QueryCursor cursor;
   private final Keeping keeping;
+  private final CursorOpener opener;
   private final Reservation memory;
   private final CursorExecution execution = new CursorExecution();
-  private volatile SessionId session;
   private volatile Owner owner = new Owner(Identity.NOBODY, any -> {});
 
   /** Ends the wait of the request that uses it. */
@@ -35,7 +35,9 @@ public final class OpenCursor {
   /** The number of the transaction that it reads in, or -1. */
   private volatile long transaction = -1;
 
-  private State state = State.IDLE;
+  /** A new one is in use until it has been charged. */
+  private State state = State.IN_USE;
+
   private final long createdMillis;
   private long lastUsedMillis;
   private long documents;
@@ -97,8 +99,10 @@ public final class OpenCursor {
       Namespace namespace,
       QueryCursor cursor,
       Keeping keeping,
+      CursorOpener opener,
       Reservation memory,
       long nowMillis) {
+    this.opener = opener;
     this.memory = memory;
     this.id = id;
     this.namespace = namespace;
@@ -134,9 +138,8 @@ public final class OpenCursor {
     return owner;
   }
 
-  /** Sets the session of the cursor, before its id is known to anybody. */
-  public void session(SessionId id) {
-    session = id;
+  CursorOpener opener() {
+    return opener;
   }
 
   /** Sets the transaction that the cursor reads in, before its id is known to anybody. */
@@ -173,7 +176,7 @@ public final class OpenCursor {
 
   /** The session of the cursor, or null. */
   public SessionId session() {
-    return session;
+    return opener.session();
   }
 
   /**
@@ -182,7 +185,7 @@ public final class OpenCursor {
    * @param other the session of the request, or null
    */
   public void checkSession(SessionId other) {
-    SessionId own = session;
+    SessionId own = session();
     if (Objects.equals(own, other)) {
       return;
     }
@@ -212,18 +215,14 @@ public final class OpenCursor {
     return keeping;
   }
 
-  /**
-   * Charges what the cursor holds now, which must not be in use by another thread.
-   *
-   * @throws TapdbException if it has grown, and there is no room
-   */
-  void charge() {
-    long more = cursor.heldBytes() + keeping.requestBytes() + execution.bytes() - memory.bytes();
-    if (more > 0) {
-      memory.grow(more, "one of the open cursors (read or kill others, or sort by an index)");
-    } else {
-      memory.shrink(-more);
-    }
+  /** What its query, its request and its statistics hold now; no other thread may use it. */
+  long contentBytes() {
+    return cursor.heldBytes() + keeping.requestBytes() + execution.bytes();
+  }
+
+  /** Where it is charged. */
+  Reservation memory() {
+    return memory;
   }
 
   /** What it held after its last batch, with the request that it keeps. */

@@ -11,7 +11,6 @@ import io.tapdb.document.update.DocumentLimits;
  * @param nesting depth of nested documents and arrays
  * @param batchStatements statements of one insert, update or delete
  * @param sessions logical sessions
- * @param openCursors open cursors
  * @param memory the limits of the memory accounts
  * @param borrowableBytes how far the heap can grow beyond its base size, at the cost of the cache
  * @param sortBytes memory of one sort or grouping, beyond which it spills if it may
@@ -31,7 +30,6 @@ public record Limits(
     int nesting,
     int batchStatements,
     int sessions,
-    int openCursors,
     MemoryShares memory,
     long borrowableBytes,
     long sortBytes,
@@ -63,7 +61,6 @@ public record Limits(
         DocumentLimits.DEFAULT.maxDepth(),
         100_000,
         Math.clamp(heapBytes / 2048, 10_000, 1_000_000),
-        10_000,
         MemoryShares.ofHeap(heapBytes, borrowableBytes),
         borrowableBytes,
         // all workers may sort at the same time

@@ -77,17 +77,18 @@ public final class OpenTransactions {
 
   /** Ends the open transactions of those sessions, and forgets what is known of others. */
   public void endOf(Predicate<SessionId> ended) {
-    sessions.forEach(
-        (session, each) -> {
-          if (ended.test(session)) {
-            Transaction open = each.open();
-            if (open != null) {
-              end(open, TransactionEnd.SESSION);
-            }
-            sessions.computeIfPresent(
-                session, (id, now) -> now.isActive() || now.open() != null ? now : null);
-          }
-        });
+    sessions.keySet().stream().filter(ended).forEach(this::endOf);
+  }
+
+  /** The same for one session. */
+  public void endOf(SessionId session) {
+    SessionTransaction newest = sessions.get(session);
+    Transaction open = newest == null ? null : newest.open();
+    if (open != null) {
+      end(open, TransactionEnd.SESSION);
+    }
+    sessions.computeIfPresent(
+        session, (id, now) -> now.isActive() || now.open() != null ? now : null);
   }
 
   void end(Transaction open, TransactionEnd how) {

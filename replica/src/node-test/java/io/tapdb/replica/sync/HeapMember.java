@@ -162,7 +162,8 @@ final class HeapMember implements DirectPeers.Party {
     Membership membership = membership();
     Concerns concerns = Concerns.of(membership, data, parameters, clock, threads);
     Cursors cursors =
-        new Cursors(new Random(1), clock, 100, MemoryAccount.root("cursors", 1 << 20));
+        new Cursors(
+            new Random(1), clock, Cursors.BASE_BYTES, MemoryAccount.root("cursors", 1 << 20));
     Watching watching = Watching.of(threads, clock, membership, data, StreamRules.SOUND);
     context =
         new NodeContext(
