@@ -59,6 +59,12 @@ public final class Reservation implements AutoCloseable {
     return own == null || (own.hasToSpare(more) && tryGrow(more));
   }
 
+  /** Whether one of so many parts of its account could still be taken sparingly. */
+  public boolean hasPartToSpare(int parts) {
+    MemoryAccount own = account;
+    return own == null || own.hasToSpare(own.limit() / parts);
+  }
+
   /**
    * Makes sure of room that the steps of a holder use in turn, such as the statements of a batch.
    * So only the largest step is charged, and stays so until the end.
@@ -83,6 +89,12 @@ public final class Reservation implements AutoCloseable {
   /** Gives bytes back, at most all that it has. */
   public void shrink(long less) {
     change(-less);
+  }
+
+  /** Gives back all but so many bytes, for a holder that begins again. */
+  public synchronized void shrinkTo(long kept) {
+    reusable = 0;
+    shrink(Math.max(0, bytes - kept));
   }
 
   /**

@@ -35,7 +35,6 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
   private boolean committing = true;
   private boolean maintaining = true;
   private int queueLimit = Integer.MAX_VALUE;
-  private boolean exhausted;
   private long numbers;
 
   public SteppedThreads(ManualClock clock) {
@@ -56,7 +55,7 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
     if (tasks.size() >= queueLimit) {
       return false;
     }
-    executeLong(task, 0);
+    executeLong(task, 0, 0);
     return true;
   }
 
@@ -66,7 +65,7 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
   }
 
   @Override
-  public void executeLong(Runnable task, long serviceNanos) {
+  public void executeLong(Runnable task, long serviceNanos, long ageNanos) {
     (longOnesHeld ? held : tasks).addLast(task);
   }
 
@@ -75,16 +74,6 @@ public final class SteppedThreads implements Workers, NodePorts.Threads {
     longOnesHeld = hold;
     tasks.addAll(held);
     held.clear();
-  }
-
-  /** Says from now on that long requests hold all their threads. */
-  public void exhaust() {
-    exhausted = true;
-  }
-
-  @Override
-  public boolean areExhausted() {
-    return exhausted;
   }
 
   @Override

@@ -31,6 +31,9 @@ final class Channel implements GuestMemory.Bounds, AutoCloseable {
   /** A reply is copied out, and each string in it is decoded. */
   private static final int REPLY_FACTOR = 1 + MemoryClaim.BUFFER_FACTOR;
 
+  /** The watch is called after each millisecond, and after so many checks if the clock stands. */
+  private static final int MAX_CHECKS_UNWATCHED = 50;
+
   private static final byte[] NOTHING = {};
 
   /** How a request has ended, in the form of {@link ReplyReader}. */
@@ -45,6 +48,8 @@ final class Channel implements GuestMemory.Bounds, AutoCloseable {
   private final MemoryClaim replies;
   private long charged;
   private int deepestStack;
+  private int checks;
+  private long watchedMillis;
 
   private byte[] outgoing = NOTHING;
   private int sent;
@@ -67,7 +72,8 @@ final class Channel implements GuestMemory.Bounds, AutoCloseable {
    * until the next. After an exception, the channel is of no more use.
    */
   Reply exchange(byte[] request) {
-    try (ScriptEngine.Watch watch = host.watch()) {
+    ScriptEngine.Watch watch = host.watch();
+    try {
       if (!isStarted) {
         isStarted = true;
         allocate(BASE_BYTES);
@@ -175,7 +181,11 @@ final class Channel implements GuestMemory.Bounds, AutoCloseable {
       allocate(STACK_FACTOR * (stack - deepestStack));
       deepestStack = stack;
     }
-    loop.suspend();
+    if (++checks >= MAX_CHECKS_UNWATCHED || host.clock().millis() != watchedMillis) {
+      loop.suspend();
+      checks = 0;
+      watchedMillis = host.clock().millis();
+    }
   }
 
   @Override

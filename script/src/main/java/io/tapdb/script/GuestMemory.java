@@ -40,11 +40,13 @@ final class GuestMemory implements Memory {
     /** A page is about to be allocated. */
     void allocate(int bytes);
 
-    /** The engine has computed for about a millisecond. */
+    /**
+     * The engine has computed for up to a millisecond: its interpreter that long, built-ins less.
+     */
     void check();
   }
 
-  private static final int READS_BETWEEN_CHECKS = 100_000;
+  private static final int READS_BETWEEN_CHECKS = 2000;
   private static final int BULK_BYTES_PER_READ = 32;
   private static final int PAGE_BITS = 16;
   private static final int IN_PAGE = PAGE_SIZE - 1;

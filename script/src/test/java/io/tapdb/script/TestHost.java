@@ -63,16 +63,10 @@ final class TestHost implements ScriptEngine.Host {
   @Override
   public ScriptEngine.Watch watch() {
     long start = millis;
-    return new ScriptEngine.Watch() {
-      @Override
-      public void check() {
-        if (++millis - start > maxChecks) {
-          throw new TapdbException(ErrorCode.INTERRUPTED, "interrupted");
-        }
+    return () -> {
+      if (++millis - start > maxChecks) {
+        throw new TapdbException(ErrorCode.INTERRUPTED, "interrupted");
       }
-
-      @Override
-      public void close() {}
     };
   }
 

@@ -139,11 +139,15 @@ class ScriptOverloadsTest {
     try (MongoClient crowd = MongoClients.create(set.uri() + "&maxPoolSize=" + AT_ONCE)) {
       List<CompletableFuture<String>> all =
           Stream.generate(() -> begin(crowd, script)).limit(AT_ONCE).toList();
-      do {
+      Eventually.until(
+          "all have arrived",
+          () ->
+              all.stream().filter(CompletableFuture::isDone).count() + running().size() >= AT_ONCE);
+      for (int i = 0; i < 50; i++) {
         items.updateOne(Filters.eq(1), Updates.inc("n", 1));
-        assertThat(items.find(Filters.ne("n", -1)).batchSize(200).into(new ArrayList<>()))
+        assertThat(items.find(Filters.ne("n", -1)).batchSize(20).into(new ArrayList<>()))
             .hasSize(500);
-      } while (all.stream().filter(CompletableFuture::isDone).count() < AT_ONCE * 9 / 10);
+      }
       Eventually.until(
           "the end of the last",
           () -> {
@@ -152,7 +156,7 @@ class ScriptOverloadsTest {
           });
       assertThat(all)
           .map(CompletableFuture::join)
-          .allMatch(text -> text.matches("(?s)139:.*too many long scripts.*|146:.*|11601:.*"));
+          .allMatch(text -> text.matches("(?s)146:.*|11601:.*"));
     }
   }
 

@@ -30,6 +30,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -55,6 +56,7 @@ public final class Invocation {
 
   private volatile boolean memoryOnly;
   private boolean onWorker;
+  private Predicate<TapdbException> rescue;
 
   private volatile SessionFields session = SessionFields.NONE;
   private volatile TransactionUse transactionUse;
@@ -409,9 +411,15 @@ public final class Invocation {
     reply(new DocWriter(16));
   }
 
+  /** Sets what may take over when the run fails, and says whether it has; null for nothing. */
+  void insteadOfFailure(Predicate<TapdbException> takesOver) {
+    rescue = takesOver;
+  }
+
   /** Ends the run with an error. */
   public void fail(TapdbException failure) {
-    if (pending.claim()) {
+    Predicate<TapdbException> takesOver = rescue;
+    if ((takesOver == null || !takesOver.test(failure)) && pending.claim()) {
       TapdbException why = ErrorLabels.resumable(operation, failure);
       pending.fail(found == null ? why : found.labelled(this, why));
     }

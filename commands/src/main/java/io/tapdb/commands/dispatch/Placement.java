@@ -9,7 +9,7 @@ public enum Placement {
   INLINE_IF_IN_MEMORY,
   /**
    * For a query that may be long: on the receiving thread if the {@link InlineExecutionPolicy}
-   * admits it and it does not block; otherwise on a worker.
+   * admits it and it does not block; otherwise it is {@link #RESTARTABLE}.
    */
   INLINE_IF_IDLE,
   /** On a worker, for a read that has no effect before its reply, and so can begin again. */

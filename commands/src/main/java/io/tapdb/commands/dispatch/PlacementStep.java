@@ -17,14 +17,11 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
     return switch (placement(invocation)) {
       case INLINE -> true;
       case INLINE_IF_IN_MEMORY -> {
-        tryShort(invocation, rest, new ShortOperation(invocation.operation()), true);
+        tryShort(invocation, rest, true);
         yield false;
       }
-      case INLINE_IF_IDLE ->
-          !tryInline(invocation, rest)
-              && !tryAmongShort(invocation, rest)
-              && toWorker(invocation, rest);
-      case RESTARTABLE -> !tryAmongShort(invocation, rest) && toWorker(invocation, rest);
+      case INLINE_IF_IDLE -> !tryInline(invocation, rest) && toWorkerRestartable(invocation, rest);
+      case RESTARTABLE -> toWorkerRestartable(invocation, rest);
       case WORKER -> toWorker(invocation, rest);
     };
   }
@@ -36,6 +33,14 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
       queue.run(invocation, () -> rest.resume(invocation));
     }
     return here;
+  }
+
+  private boolean toWorkerRestartable(Invocation invocation, Steps.Rest rest) {
+    if (invocation.isOnWorker() || invocation.transactionUse() != null) {
+      return toWorker(invocation, rest);
+    }
+    queue.run(invocation, new RestartableRead(invocation, rest));
+    return false;
   }
 
   private boolean tryInline(Invocation invocation, Steps.Rest rest) {
@@ -58,24 +63,6 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
     return !aborted;
   }
 
-  /** A query does not wait for a long request to end before it has turned out to be one itself. */
-  private boolean tryAmongShort(Invocation invocation, Steps.Rest rest) {
-    boolean tries =
-        queue.workers().areExhausted()
-            && !invocation.operation().usesReserve()
-            && !invocation.isOnWorker()
-            && invocation.transactionUse() == null;
-    if (tries) {
-      queue.runAttempt(
-          invocation, laterTry(invocation, rest, ShortOperation.scanning(invocation.operation())));
-    }
-    return tries;
-  }
-
-  private Runnable laterTry(Invocation invocation, Steps.Rest rest, ShortOperation limited) {
-    return () -> invocation.guarded(() -> tryShort(invocation, rest, limited, false));
-  }
-
   private static Placement placement(Invocation invocation) {
     TransactionUse use = invocation.transactionUse();
     boolean isLong =
@@ -84,8 +71,8 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
     return isLong ? Placement.WORKER : invocation.spec().placement().apply(invocation.command());
   }
 
-  private void tryShort(
-      Invocation invocation, Steps.Rest rest, ShortOperation limited, boolean memoryOnly) {
+  private void tryShort(Invocation invocation, Steps.Rest rest, boolean memoryOnly) {
+    ShortOperation limited = new ShortOperation(invocation.operation());
     invocation.attempt(limited, memoryOnly);
     try {
       rest.resume(invocation);
@@ -94,7 +81,7 @@ public record PlacementStep(RequestQueue queue, InlineExecutionPolicy inlinePoli
       invocation.operation().forgetExamined();
       if (memoryOnly && !limited.hasRunOut()) {
         queue.runShort(
-            invocation, laterTry(invocation, rest, new ShortOperation(invocation.operation())));
+            invocation, () -> invocation.guarded(() -> tryShort(invocation, rest, false)));
       } else {
         queue.run(invocation, () -> rest.resume(invocation));
       }

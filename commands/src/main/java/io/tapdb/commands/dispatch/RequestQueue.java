@@ -26,7 +26,8 @@ public record RequestQueue(Workers workers) {
         later ->
             threads.executeLong(
                 hurriedIfStopped(operation, later, threads),
-                AdmissionPolicy.serviceOfWork(operation.meter().total())));
+                AdmissionPolicy.serviceOfWork(operation.meter().total()),
+                operation.runningNanos()));
     operation.waitsFor(Wait.THREAD);
     Once waiting = hurriedIfStopped(operation, task, threads);
     // once it has been hurried, it answers for itself
@@ -62,12 +63,6 @@ public record RequestQueue(Workers workers) {
   void runShort(Invocation invocation, Runnable task) {
     invocation.operation().waitsFor(Wait.THREAD);
     check(threadsFor(invocation).tryExecuteShort(task));
-  }
-
-  /** The same for the short try of a query that may be long. */
-  void runAttempt(Invocation invocation, Runnable task) {
-    invocation.operation().waitsFor(Wait.THREAD);
-    check(threadsFor(invocation).tryExecuteAttempt(task));
   }
 
   private Workers threadsFor(Invocation invocation) {

@@ -58,22 +58,8 @@ public final class AggregateCommand extends Command {
           .writeConcern(request -> true)
           .build();
 
-  private static final Set<String> NOT_IN_TRANSACTIONS = Set.of("$changeStream", "$merge", "$out");
-
-  /** Stages that only compute with their input. */
-  private static final Set<String> RESTARTABLE =
-      Set.of(
-          "$match",
-          "$sort",
-          "$skip",
-          "$limit",
-          "$project",
-          "$set",
-          "$addFields",
-          "$unset",
-          "$unwind",
-          "$group",
-          "$count");
+  /** Stages that write, or that follow the writes of others. */
+  private static final Set<String> WITH_EFFECTS = Set.of("$changeStream", "$merge", "$out");
 
   static final Set<String> FIELDS =
       Set.of(
@@ -120,7 +106,7 @@ public final class AggregateCommand extends Command {
     FieldCursor stage = pipeline.doc().fields();
     while (stage.next()) {
       String name = stage.value().isDocument() ? stage.value().doc().firstName() : null;
-      if (name == null || !RESTARTABLE.contains(name)) {
+      if (name == null || WITH_EFFECTS.contains(name)) {
         return Placement.WORKER;
       }
     }
@@ -196,7 +182,7 @@ public final class AggregateCommand extends Command {
     FieldCursor stage = pipeline.doc().fields();
     while (stage.next()) {
       String name = stage.value().isDocument() ? stage.value().doc().firstName() : null;
-      if (name != null && NOT_IN_TRANSACTIONS.contains(name)) {
+      if (name != null && WITH_EFFECTS.contains(name)) {
         throw new TapdbException(
             ErrorCode.OPERATION_NOT_SUPPORTED_IN_TRANSACTION,
             "Operation not permitted in transaction :: caused by :: Aggregation stage "

@@ -85,47 +85,6 @@ class LongWorkTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{find: 'c', filter: FILTER, projection: {_id: 1}}",
-        "{count: 'c', query: FILTER}",
-        "{distinct: 'c', key: '_id', query: FILTER}",
-        "{aggregate: 'c', pipeline: [{$match: FILTER}, {$count: 'n'}], cursor: {}}"
-      })
-  void withoutAThreadOnlyAReadThatTurnsOutLongWaits(String read) {
-    node.threads().holdLongOnes(true);
-    node.threads().exhaust();
-    String costly = "{$expr: {$map: {input: {$range: [{$ifNull: ['$n', 0]}, 50000]}, in: 1}}}";
-    Pending slow = begin(read.replace("FILTER", costly));
-    Pending quick = begin(read.replace("FILTER", "{a: {$gt: 4998}}"));
-    node.threads().settle();
-    assertThat(quick.reply().get("ok").float64()).isEqualTo(1.0);
-    assertThat(slow.isDone()).isFalse();
-    node.threads().holdLongOnes(false);
-    node.threads().settle();
-    assertThat(slow.reply().get("ok").float64()).isEqualTo(1.0);
-    Doc stats =
-        node.ok("{aggregate: 'c', pipeline: [{$collStats: {queryExecStats: {}}}], cursor: {}}");
-    assertThat(
-            TestNode.at(stats, "cursor.firstBatch.0.queryExecStats.collectionScans.total").int64())
-        .isOne();
-    Doc uses =
-        node.ok(
-            "{aggregate: 'c', pipeline: [{$indexStats: {}}, {$match: {name: 'a'}}], cursor: {}}");
-    assertThat(TestNode.at(uses, "cursor.firstBatch.0.accesses.ops").int64()).isOne();
-  }
-
-  @Test
-  void withoutAThreadTheFirstDocumentIsFound() {
-    node.ok("{find: 'c', limit: 1}");
-    node.threads().holdLongOnes(true);
-    node.threads().exhaust();
-    Pending first = begin("{find: 'c', limit: 1}");
-    node.threads().settle();
-    assertThat(TestNode.at(first.reply(), "cursor.firstBatch.0._id").string()).isEqualTo("small");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
         "{find: 'large', filter: {_id: 1}, projection: {_id: 1}}",
         "{update: 'large', updates: [{q: {_id: 1}, u: {$inc: {n: 1}}}]}",
         "{delete: 'large', deletes: [{q: {_id: 1}, limit: 1}]}",

@@ -104,7 +104,7 @@ class PlacementStepTest {
     assertThat(runsOfQuery()).as("right behind it").containsExactly("freely");
     assertThat(runsOfQuery()).containsExactly("in memory");
     nanos += InlineExecutionPolicy.GAP_NANOS;
-    fixture.threads.executeLong(() -> {}, 0);
+    fixture.threads.executeLong(() -> {}, 0, 0);
     assertThat(runsOfQuery()).as("beside another").containsExactly("freely");
   }
 

@@ -48,15 +48,11 @@ public interface ScriptEngine {
   }
 
   /** Limits one call. */
-  interface Watch extends AutoCloseable {
+  interface Watch {
     /**
      * Called on the caller's thread after about each millisecond of computing or sleeping, while
      * the script stands still. It may wait, and it throws to end the script.
      */
     void check();
-
-    /** The call has ended. */
-    @Override
-    void close();
   }
 }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.admission;
 
+import io.tapdb.document.Reservation;
 import io.tapdb.document.WouldBlock;
 
 /**
  * Decides when long work gives way to short requests (ADR 49). Work is long by the service that it
- * has attained, not by what its request looks like. It gives way only while there is {@link
- * Demand}, and every wait that these rules impose is bounded.
+ * has attained, not by what its request looks like. It always gives way to newcomers on the
+ * workers, and elsewhere only while there is {@link Demand}. No work starves.
  */
 public final class AdmissionPolicy {
   private static final long MILLI = 1_000_000;
@@ -15,6 +16,9 @@ public final class AdmissionPolicy {
   private static final long DEMAND_NANOS = 2000 * MILLI;
 
   private static final long LONG_NANOS = 2 * MILLI;
+
+  /** Without demand, a query of a few milliseconds is spared the change of threads. */
+  private static final long LONG_NANOS_WITHOUT_DEMAND = 10 * MILLI;
 
   /** About what a unit of a {@link io.tapdb.document.WorkMeter} takes. */
   private static final long NANOS_PER_UNIT = 4;
@@ -25,8 +29,26 @@ public final class AdmissionPolicy {
   /** Long enough that switching threads costs about a hundredth. */
   private static final long TURN_NANOS = 5 * MILLI;
 
-  /** Work that arrives later than this behind a waiting task never passes it. */
-  private static final long MAX_DEFERRAL_NANOS = 100 * MILLI;
+  /** When only long work runs, its throughput counts: a thread that wakes finds cold caches. */
+  private static final long TURN_NANOS_WITHOUT_DEMAND = 40 * MILLI;
+
+  /** A request that has lasted so long is a slow one, whatever share it has had of a processor. */
+  private static final long SLOW_NANOS = 1000 * MILLI;
+
+  /** One of so many turns goes to the work that has waited longest. */
+  private static final int TURNS_PER_SENIOR = 4;
+
+  /** New requests that wait so long for their first turn are a backlog. */
+  private static final long BACKLOG_NANOS = 100 * MILLI;
+
+  /** For so long, work that cannot afford a thread of its own may use one of the pool's. */
+  private static final long UNPAID_NANOS = 100 * MILLI;
+
+  /**
+   * What work that takes turns is charged for its thread: the used part of the stack, the JVM's
+   * structures, and the small buffers that no request pays for while it runs.
+   */
+  public static final int THREAD_BYTES = 160 << 10;
 
   private static final long LONG_WRITE_BYTES = 64 << 10;
 
@@ -78,7 +100,56 @@ public final class AdmissionPolicy {
 
   /** Whether work needs one of the slots for long work, and leaves its place to a new request. */
   public static boolean takesTurns(Demand demand, long serviceNanos) {
-    return demand != Demand.NONE && serviceNanos >= LONG_NANOS;
+    return serviceNanos >= (demand == Demand.NONE ? LONG_NANOS_WITHOUT_DEMAND : LONG_NANOS);
+  }
+
+  /** Whether at most a third of the requests' memory is taken. */
+  public static boolean hasPlentyOfRoom(Reservation memory) {
+    return memory.hasPartToSpare(3);
+  }
+
+  /**
+   * Whether a read of a crowd gives up the thread that it has paid for. A burst is admitted before
+   * it grows, so beyond half of the memory those leave that lose little, and newcomers find room.
+   */
+  public static boolean leavesCrowd(long serviceNanos, Reservation memory) {
+    return serviceNanos < UNPAID_NANOS && !memory.hasPartToSpare(6);
+  }
+
+  /** How long work gets the memory for a thread of its own. */
+  public enum Payment {
+    /** Beyond all limits: so few long tasks are not why memory is short. */
+    ANYWAY,
+    /** If that leaves room for others. */
+    SPARINGLY,
+    NONE
+  }
+
+  /**
+   * Work that can begin again needs plenty of room, and passes nobody who waits for that. So it
+   * leaves memory to what has begun, and to work that would be lost.
+   *
+   * @param crowded whether more tasks pay than the pool usually has threads
+   */
+  public static Payment payment(
+      boolean crowded, boolean canBeginAgain, boolean plentyOfRoom, boolean othersWait) {
+    if (canBeginAgain && (othersWait || (crowded && !plentyOfRoom))) {
+      return Payment.NONE;
+    }
+    return crowded ? Payment.SPARINGLY : Payment.ANYWAY;
+  }
+
+  /** Whether work has proved long, and is ended if it finds no memory for its thread. */
+  public static boolean endsUnpaid(long serviceNanos) {
+    return serviceNanos >= UNPAID_NANOS;
+  }
+
+  /**
+   * Whether every second first turn goes to the newest request. A burst of reports then does not
+   * delay whoever comes after it, and its own wait at most doubles.
+   */
+  public static boolean isBacklog(long longestWaitNanos) {
+    return longestWaitNanos >= BACKLOG_NANOS;
   }
 
   /** Whether a thread that has computed for so long offers its processor to other threads. */
@@ -87,13 +158,23 @@ public final class AdmissionPolicy {
   }
 
   /** Whether long work that has held a slot for so long queues for the next one. */
-  public static boolean isTurnOver(long nanos) {
-    return nanos >= TURN_NANOS;
+  public static boolean isTurnOver(Demand demand, long nanos) {
+    return nanos >= (demand == Demand.NONE ? TURN_NANOS_WITHOUT_DEMAND : TURN_NANOS);
   }
 
-  /** The earliest deadline gets the next slot: least attained service first, with aging. */
-  public static long deadline(long nowNanos, long serviceNanos) {
-    return nowNanos + Math.min(serviceNanos, MAX_DEFERRAL_NANOS);
+  /**
+   * The lowest rank gets the next turn: least attained service first, but slow requests last.
+   * Hundreds of reports attain little each, and a newcomer would soon be one among them.
+   *
+   * @param ageNanos the time since its request arrived
+   */
+  public static long rank(long serviceNanos, long ageNanos) {
+    return ageNanos < SLOW_NANOS ? serviceNanos : serviceNanos + Long.MAX_VALUE / 2;
+  }
+
+  /** Whether the turn with that number goes to the work that has waited longest. */
+  static boolean goesBySeniority(long turn) {
+    return turn % TURNS_PER_SENIOR == TURNS_PER_SENIOR - 1;
   }
 
   /**

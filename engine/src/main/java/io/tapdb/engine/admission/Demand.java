@@ -3,7 +3,7 @@ package io.tapdb.engine.admission;
 
 /** Which short requests a node has served lately, and so expects more of. */
 public enum Demand {
-  /** Long work has the whole machine. */
+  /** Long work has the whole machine, apart from the first turns of new requests. */
   NONE,
   /** Long work gives way on the processors. */
   READS,

@@ -3,41 +3,43 @@ package io.tapdb.engine.admission;
 
 import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which tasks of a pool run: a feedback queue with two levels, each with slots of its own.
- * Fresh tasks begin in the order of their arrival. Long ones take turns by their deadlines, and
- * keep their threads in between. Not thread-safe.
+ * Fresh tasks begin in the order of their arrival, unless they are a backlog. Long ones take turns
+ * in a {@link TurnOrder}, on threads that they have paid for and that no longer count against the
+ * pool. So any number of them leave the pool's threads to fresh ones. Not thread-safe.
  *
  * @param <T> a task
  */
 public final class RunQueue<T> {
-  private record Waiting<T>(T task, long deadline, long number) {}
+  private record Arrival<T>(T task, long nanos) {}
 
-  private final Deque<T> waitingFresh = new ArrayDeque<>();
-  private final Queue<Waiting<T>> waitingLong =
-      new PriorityQueue<>(
-          Comparator.<Waiting<T>>comparingLong(Waiting::deadline)
-              .thenComparingLong(Waiting::number));
+  private final Deque<Arrival<T>> waitingFresh = new ArrayDeque<>();
+  private final TurnOrder<T> waitingLong = new TurnOrder<>();
 
   /** The tasks that have a thread, whether or not they hold a slot. */
   private final Set<T> begun = new HashSet<>();
+
+  /** Those of them whose threads are not the pool's. */
+  private final Set<T> paying = new HashSet<>();
 
   private final Set<T> runningFresh = new HashSet<>();
   private final Set<T> runningLong = new HashSet<>();
   private final int maxThreads;
   private int freshSlots;
   private int longSlots;
-  private long numbers;
+  private boolean newestIsNext;
 
-  /** Begins with that many slots on each level. */
+  /**
+   * Begins with that many slots on each level.
+   *
+   * @param maxThreads of the tasks that do not pay for theirs
+   */
   public RunQueue(int slots, int maxThreads) {
     this.maxThreads = maxThreads;
     resize(slots, slots);
@@ -52,30 +54,45 @@ public final class RunQueue<T> {
   /**
    * Queues a new task, or one that gives up its slot. The latter goes on at once if it is fresh.
    */
-  public void add(T task, Demand demand, long serviceNanos, long nowNanos) {
+  public void add(T task, Demand demand, long serviceNanos, long ageNanos, long nowNanos) {
     releaseSlot(task);
     if (AdmissionPolicy.takesTurns(demand, serviceNanos)) {
-      waitingLong.add(
-          new Waiting<>(task, AdmissionPolicy.deadline(nowNanos, serviceNanos), numbers++));
+      waitingLong.add(task, AdmissionPolicy.rank(serviceNanos, ageNanos));
     } else if (begun.contains(task)) {
       runningFresh.add(task);
     } else {
-      waitingFresh.add(task);
+      waitingFresh.add(new Arrival<>(task, nowNanos));
     }
   }
 
+  /** Notes that a task pays for its thread from now on, which the pool may replace. */
+  public void pays(T task) {
+    paying.add(task);
+  }
+
   /** Gives a slot to a task, which has to be begun or woken; null if none can have one. */
-  public @Nullable T next() {
+  public @Nullable T next(long nowNanos) {
     while (runningLong.size() < longSlots && !waitingLong.isEmpty()) {
-      T task = waitingLong.remove().task();
+      T task = waitingLong.take();
       if (begun.contains(task) || hasThread()) {
         return grant(task, runningLong);
       }
       // fresh tasks would take every thread that becomes free
-      waitingFresh.add(task);
+      waitingFresh.add(new Arrival<>(task, nowNanos));
     }
     boolean begins = !waitingFresh.isEmpty() && runningFresh.size() < freshSlots && hasThread();
-    return begins ? grant(waitingFresh.remove(), runningFresh) : null;
+    return begins ? grant(nextFresh(nowNanos), runningFresh) : null;
+  }
+
+  private T nextFresh(long nowNanos) {
+    newestIsNext = !newestIsNext && hasBacklog(nowNanos);
+    return (newestIsNext ? waitingFresh.removeLast() : waitingFresh.removeFirst()).task();
+  }
+
+  /** Whether fresh tasks have been waiting for long. */
+  public boolean hasBacklog(long nowNanos) {
+    return !waitingFresh.isEmpty()
+        && AdmissionPolicy.isBacklog(nowNanos - waitingFresh.getFirst().nanos());
   }
 
   private T grant(T task, Set<T> level) {
@@ -93,17 +110,22 @@ public final class RunQueue<T> {
 
   /** Ends the wait of a task that has a thread; it goes on without a slot. */
   public void cancelWait(T task) {
-    waitingLong.removeIf(each -> each.task().equals(task));
+    waitingLong.remove(task);
   }
 
   public void ended(T task) {
     releaseSlot(task);
     begun.remove(task);
+    paying.remove(task);
   }
 
-  /** Whether another task could get a thread. */
-  public boolean hasThread() {
-    return begun.size() < maxThreads;
+  private boolean hasThread() {
+    return begun.size() - paying.size() < maxThreads;
+  }
+
+  /** The number of tasks that pay for their threads. */
+  public int paying() {
+    return paying.size();
   }
 
   /** A view of the tasks that have a thread. */
@@ -126,7 +148,8 @@ public final class RunQueue<T> {
     return waitingFresh.size() + waitingLong.size();
   }
 
-  public int waitingLong() {
-    return waitingLong.size();
+  /** A view of the long tasks that wait. */
+  public Set<T> waitingLong() {
+    return waitingLong.all();
   }
 }

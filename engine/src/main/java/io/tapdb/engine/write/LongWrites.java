@@ -3,19 +3,18 @@ package io.tapdb.engine.write;
 
 import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.SyncBacklog;
+import io.tapdb.engine.admission.TurnOrder;
 import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Lets long writes into the lane one at a time, in order, and no faster than the oplog reaches a
- * majority's disks. So a short write finds at most one of them ahead of it in the lane, and few in
- * the oplog. Thread-safe.
+ * Lets long writes into the lane one at a time, in a {@link TurnOrder}, and no faster than the
+ * oplog reaches a majority's disks. So a short write finds at most one of them ahead of it in the
+ * lane, and few in the oplog. Thread-safe.
  */
 final class LongWrites {
   private final CommitLane lane;
@@ -23,7 +22,7 @@ final class LongWrites {
   private final Journal journal;
   private final InstantSource clock;
   private final Executor workers;
-  private final Deque<WriteJob<?>> waiting = new ArrayDeque<>();
+  private final TurnOrder<WriteJob<?>> waiting = new TurnOrder<>();
   private final SyncBacklog backlog = new SyncBacklog();
 
   /** The one that is in the lane's queue or on its way there, or null. */
@@ -54,7 +53,8 @@ final class LongWrites {
     }
     WriteJob<?> next;
     synchronized (this) {
-      waiting.add(job);
+      // a single document passes the later parts of bulk writes
+      waiting.add(job, job.task.operation().meter().total());
       next = admitNext();
     }
     Preemption.countLongWrite(next != job);
@@ -101,9 +101,9 @@ final class LongWrites {
     isActive = true;
     long now = clock.millis();
     backlog.synced(store.maintenance().stable(), now);
-    boolean admits = admitted == null && !waiting.isEmpty() && mayGo(waiting.element(), now);
+    boolean admits = admitted == null && !waiting.isEmpty() && mayGo(waiting.peek(), now);
     if (admits) {
-      admitted = waiting.remove();
+      admitted = waiting.take();
     }
     isActive = !waiting.isEmpty() || !backlog.isEmpty();
     return admits ? admitted : null;
@@ -121,8 +121,10 @@ final class LongWrites {
   void sweep() {
     List<WriteJob<?>> all;
     synchronized (this) {
-      waiting.removeIf(WriteJob::isRunningOrEnded);
-      all = List.copyOf(waiting);
+      List.copyOf(waiting.all()).stream()
+          .filter(WriteJob::isRunningOrEnded)
+          .forEach(waiting::remove);
+      all = List.copyOf(waiting.all());
     }
     all.forEach(WriteJob::endIfStopped);
     resume();

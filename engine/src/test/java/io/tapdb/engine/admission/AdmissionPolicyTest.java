@@ -3,6 +3,8 @@ package io.tapdb.engine.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.document.MemoryAccount;
+import io.tapdb.document.Reservation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +65,8 @@ class AdmissionPolicyTest {
       textBlock =
           """
           # demand | microseconds | yields | takes turns
-            NONE   | 60000000     | false  | false
+            NONE   | 9999         | false  | false
+            NONE   | 10000        | false  | true
             READS  | 100          | false  | false
             READS  | 1999         | true   | false
             READS  | 2000         | true   | true
@@ -79,19 +82,41 @@ class AdmissionPolicyTest {
       delimiter = '|',
       textBlock =
           """
-          # ms of service | has waited | service of a newcomer | passes
-            60000         | 0          | 2                     | true
-            60000         | 90         | 2                     | true
-            60000         | 100        | 2                     | false
-            60000         | 1          | 500                   | false
-            10            | 9          | 2                     | false
+          # ms of service | age  | service of a rival | its age | the rival passes
+            60            | 500  | 2                  | 2       | true
+            60            | 500  | 70                 | 70      | false
+            60            | 8000 | 500                | 900     | true
+            60            | 8000 | 10                 | 1500    | true
+            60            | 8000 | 500                | 1500    | false
           """)
-  void lessServicePassesUntilTheOtherHasAged(
-      long service, long waited, long newcomer, boolean passes) {
+  void lessServicePassesButSlowRequestsComeLast(
+      long service, long age, long rival, long rivalAge, boolean passes) {
     assertThat(
-            AdmissionPolicy.deadline(waited * MILLI, newcomer * MILLI)
-                < AdmissionPolicy.deadline(0, service * MILLI))
+            AdmissionPolicy.rank(rival * MILLI, rivalAge * MILLI)
+                < AdmissionPolicy.rank(service * MILLI, age * MILLI))
         .isEqualTo(passes);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # crowded | can begin again | plenty of room | others wait | payment
+            false   | false           | false          | true        | ANYWAY
+            false   | true            | false          | false       | ANYWAY
+            true    | false           | false          | true        | SPARINGLY
+            true    | true            | true           | false       | SPARINGLY
+            true    | true            | false          | false       | NONE
+            true    | true            | true           | true        | NONE
+          """)
+  void workThatCanBeginAgainIsTheFirstToDoWithoutAThread(
+      boolean crowded,
+      boolean again,
+      boolean plenty,
+      boolean othersWait,
+      AdmissionPolicy.Payment payment) {
+    assertThat(AdmissionPolicy.payment(crowded, again, plenty, othersWait)).isEqualTo(payment);
   }
 
   @ParameterizedTest
@@ -146,6 +171,19 @@ class AdmissionPolicyTest {
   void longWritesWaitForAQueueButNotForDistance(
       String situation, long age, long base, boolean waits) {
     assertThat(AdmissionPolicy.awaitsSync(age, base)).as(situation).isEqualTo(waits);
+  }
+
+  @Test
+  void aReadThatLosesLittleLeavesACrowdThatHoldsHalfOfTheMemory() {
+    Reservation memory = MemoryAccount.root("operations", 600).open();
+    memory.grow(200, "a crowd");
+    assertThat(AdmissionPolicy.hasPlentyOfRoom(memory)).isTrue();
+    memory.grow(100, "its growth");
+    assertThat(AdmissionPolicy.hasPlentyOfRoom(memory)).isFalse();
+    assertThat(AdmissionPolicy.leavesCrowd(10 * MILLI, memory)).isFalse();
+    memory.grow(1, "its growth");
+    assertThat(AdmissionPolicy.leavesCrowd(10 * MILLI, memory)).isTrue();
+    assertThat(AdmissionPolicy.leavesCrowd(100 * MILLI, memory)).isFalse();
   }
 
   @Test

@@ -4,10 +4,12 @@ package io.tapdb.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.engine.admission.Demand;
 import io.tapdb.engine.admission.io.Preemption;
+import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.write.LaneScene.End;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +68,49 @@ class LongWritesTest {
     assertThat(longs).extracting(end -> end.calls).containsExactly(1, 0, 0);
     scene.runPlanners();
     assertThat(longs).extracting(end -> end.at).doesNotContainNull().isSorted();
+  }
+
+  /** Submits a later part of a bulk write, which has done much work. */
+  private End<Integer> insertPart(int id) {
+    WorkMeter meter = new WorkMeter(Operation.UNSTOPPABLE);
+    meter.count(1 << 20);
+    Operation bulk =
+        new Operation() {
+          @Override
+          public void checkForInterrupt() {}
+
+          @Override
+          public WorkMeter meter() {
+            return meter;
+          }
+        };
+    Doc document = Json.parse("{_id: 'part " + id + "', p: '" + "x".repeat(70_000) + "'}");
+    return scene.submit(
+        new WriteTask<>() {
+          @Override
+          public WriteTask.Planned<Integer> plan(ReadView view) {
+            PlanBuilder plan = new PlanBuilder(view);
+            plan.insert(LaneScene.collection(plan), document);
+            return new WriteTask.Planned<>(plan.build(), 1);
+          }
+
+          @Override
+          public Operation operation() {
+            return bulk;
+          }
+        });
+  }
+
+  @Test
+  void oneDocumentPassesTheLaterPartsOfBulkWrites() {
+    scene.lane.hold(true);
+    List<End<Integer>> parts = new ArrayList<>();
+    Preemption.run(
+        BESIDE_SHORT_WRITES, () -> IntStream.range(0, 3).forEach(id -> parts.add(insertPart(id))));
+    End<Integer> single = insertLong();
+    scene.lane.hold(false);
+    scene.runPlanners();
+    assertThat(List.of(parts.get(0).at, single.at, parts.get(1).at, parts.get(2).at)).isSorted();
   }
 
   @Test

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Requests that wait for a signal without occupying a thread. A request continues on a worker when
- * its signal comes, when its time is over, or when it is killed. Thread-safe.
+ * Requests that wait for a signal without occupying a thread. A request continues among its kind
+ * when its signal comes, when its time is over, or when it is killed. Thread-safe.
  */
 public final class WaitingRequests {
   /** The deadline of a request that waits as long as necessary. */
@@ -52,7 +52,9 @@ public final class WaitingRequests {
           operation.waited(clock.nanos() - begun);
           then.run();
         };
-    Wait wait = new Wait(deadline, numbers.getAndIncrement(), resume);
+    Wait wait =
+        new Wait(
+            deadline, numbers.getAndIncrement(), () -> operation.workers(workers).execute(resume));
     operation.onStop(wait::call);
     wait.cancelSignal = signal.await(wait::call);
     return wait;
@@ -116,7 +118,10 @@ public final class WaitingRequests {
   public final class Wait {
     private final long deadline;
     private final long number;
+
+    /** Hands the request to a worker. */
     private final Runnable then;
+
     private volatile Runnable cancelSignal = () -> {};
     private State state = State.LOOKING;
 
@@ -161,7 +166,7 @@ public final class WaitingRequests {
     private void goOn() {
       remove(this);
       cancelSignal.run();
-      workers.execute(then);
+      then.run();
     }
   }
 }

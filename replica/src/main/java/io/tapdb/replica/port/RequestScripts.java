@@ -47,6 +47,7 @@ final class RequestScripts {
   void close() {
     ScriptEngine.Sandbox own = sandbox;
     if (own != null) {
+      sandbox = null;
       own.close();
     }
   }

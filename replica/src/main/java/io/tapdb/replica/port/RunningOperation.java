@@ -432,6 +432,7 @@ public final class RunningOperation implements Operation {
 
   /** Called when the request begins again on another thread. */
   public void forgetExamined() {
+    scripts.close();
     keysExamined = 0;
     documentsExamined = 0;
     triedWork = 0;

@@ -29,11 +29,6 @@ public interface Workers extends Executor {
     return tryExecute(task);
   }
 
-  /** The same for the short try of a query that may be long; it delays no other kind of task. */
-  default boolean tryExecuteAttempt(Runnable task) {
-    return tryExecuteShort(task);
-  }
-
   /**
    * Has the calling thread, which is no worker, offer its processor to short requests at its
    * checkpoints, except while its work is urgent.
@@ -42,24 +37,14 @@ public interface Workers extends Executor {
     return () -> {};
   }
 
-  /** Runs a later part of a request that may be long, and has attained so much service. */
-  default void executeLong(Runnable task, long serviceNanos) {
+  /** Runs a later part of a request that may be long, with its attained service and its age. */
+  default void executeLong(Runnable task, long serviceNanos, long ageNanos) {
     execute(task);
   }
 
   /** The demand that long work on these threads gives way to. By default nothing follows it. */
   default AdmissionState admission() {
     return new AdmissionState(0);
-  }
-
-  /** Whether requests that may be long hold all the threads that they can have. */
-  default boolean areExhausted() {
-    return false;
-  }
-
-  /** The most threads that requests which may be long can hold together. */
-  default int maxLongRequests() {
-    return 2;
   }
 
   /** How many tasks of {@link #execute} can compute at once. */

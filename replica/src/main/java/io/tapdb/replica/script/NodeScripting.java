@@ -27,13 +27,11 @@ public final class NodeScripting implements Scripting {
   private final NodePorts ports;
   private final Parameters parameters;
   private final NodeData data;
-  private final LongCalls calls;
 
   public NodeScripting(NodePorts ports, Parameters parameters, NodeData data) {
     this.ports = ports;
     this.parameters = parameters;
     this.data = data;
-    this.calls = new LongCalls(ports.workers().maxLongRequests() / 2, ports.clock()::nanos);
   }
 
   @Override
@@ -85,7 +83,7 @@ public final class NodeScripting implements Scripting {
 
     @Override
     public ScriptEngine.Watch watch() {
-      return calls.watch(request, parameters.scriptTimeoutMillis.get());
+      return new CallWatch(request, parameters.scriptTimeoutMillis.get(), ports.clock()::nanos);
     }
 
     @Override

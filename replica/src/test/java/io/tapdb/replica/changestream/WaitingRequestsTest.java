@@ -54,6 +54,19 @@ class WaitingRequestsTest {
   }
 
   @Test
+  void aRequestThatMayBeLongKeepsOffTheThreadsOfShortOnes() {
+    RunningOperation getMore = operation();
+    List<Runnable> amongLongOnes = new ArrayList<>();
+    getMore.goOnWith(amongLongOnes::add);
+    begin(getMore, "a", 1000).park();
+    registered.getFirst().run();
+    threads.settle();
+    assertThat(gone).isEmpty();
+    amongLongOnes.forEach(Runnable::run);
+    assertThat(gone).containsExactly("a");
+  }
+
+  @Test
   void aSignalThatComesWhileTheRequestLooksIsNotMissed() {
     WaitingRequests.Wait wait = begin("a", 1000);
     registered.getFirst().run();

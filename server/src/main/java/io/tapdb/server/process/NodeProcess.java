@@ -99,7 +99,7 @@ public final class NodeProcess implements AutoCloseable {
     BufferGate gate = BufferGate.ofJvm();
     this.workers =
         new NodeWorkers(
-            threads.workers(), limits.workerQueue(), hosting.heapBytes(), gate, this::fault);
+            threads.workers(), limits.workerQueue(), gate, this::fault);
     OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
     this.port =
         new PortListener(MachineShare.portSettings(threads.loops(), connections, oplog, log));

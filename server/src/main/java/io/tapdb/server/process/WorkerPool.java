@@ -3,6 +3,7 @@ package io.tapdb.server.process;
 
 import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.AdmissionState;
+import io.tapdb.engine.admission.DeferredReads;
 import io.tapdb.engine.admission.Demand;
 import io.tapdb.engine.admission.RunQueue;
 import io.tapdb.replica.port.Workers;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Threads that run tasks as a {@link RunQueue} decides, and their timer. While tasks wait, the
- * timer looks at the pool, and {@link PoolGrowth} adds slots.
+ * timer looks at the pool: {@link PoolGrowth} adds slots, and interrupted tasks are woken.
  */
 public final class WorkerPool implements Workers {
   /** How the tasks of a pool give way to short requests. */
@@ -35,6 +36,12 @@ public final class WorkerPool implements Workers {
   /** A task without a checkpoint in so many looks may be blocked, and loses its slot. */
   private static final int LOOKS_OF_LEASE = 2;
 
+  /**
+   * A long task on busy processors more likely waits for one. If it lost its slot as soon, ever
+   * more tasks would run, and be late for the same reason.
+   */
+  private static final int LOOKS_OF_BUSY_LEASE = 20;
+
   private final ThreadPoolExecutor threads;
   private final ScheduledThreadPoolExecutor timer;
   private final PoolGrowth.Sizes sizes;
@@ -47,13 +54,15 @@ public final class WorkerPool implements Workers {
 
   // guarded by this
   private final RunQueue<WorkerTask> queue;
+  private final DeferredReads<WorkerTask> deferred = new DeferredReads<>();
   private long ended;
   private boolean watched;
   private boolean closed;
 
   // what the queue said last, for readers without the lock
   private volatile boolean idle = true;
-  private volatile boolean exhausted;
+  private volatile boolean crowded;
+  private volatile boolean hasDeferred;
 
   /**
    * A pool that does not grow.
@@ -104,33 +113,40 @@ public final class WorkerPool implements Workers {
 
   @Override
   public void execute(Runnable task) {
-    executeLong(task, 0);
+    executeLong(task, 0, 0);
   }
 
   @Override
-  public void executeLong(Runnable task, long serviceNanos) {
-    var unused = submit(new WorkerTask(this, task, serviceNanos), Integer.MAX_VALUE);
+  public void executeLong(Runnable task, long serviceNanos, long ageNanos) {
+    var unused = submit(task, serviceNanos, ageNanos, Integer.MAX_VALUE);
   }
 
   @Override
   public boolean tryExecute(Runnable task) {
-    return submit(new WorkerTask(this, task, 0), queueLimit);
+    return submit(task, 0, 0, queueLimit);
   }
 
-  private boolean submit(WorkerTask task, int limit) {
+  private boolean submit(Runnable work, long serviceNanos, long ageNanos, int limit) {
     long now = System.nanoTime();
+    WorkerTask task =
+        new WorkerTask(
+            this, work, sharing == Sharing.TAKES_TURNS ? serviceNanos : 0, now - ageNanos);
     List<WorkerTask> due;
     synchronized (this) {
-      if (queue.waiting() >= limit) {
+      if (waiting() >= limit) {
         return false;
       }
       if (!closed) {
         task.enter(queue, demandForSlots(now), now);
       }
-      due = grantSlots();
+      due = grantSlots(now);
     }
     due.forEach(this::begin);
     return true;
+  }
+
+  private int waiting() {
+    return queue.waiting() + deferred.size();
   }
 
   private Demand demandForSlots(long nowNanos) {
@@ -150,22 +166,26 @@ public final class WorkerPool implements Workers {
     List<WorkerTask> due;
     synchronized (this) {
       underLock.run();
-      due = grantSlots();
+      due = grantSlots(System.nanoTime());
     }
     due.forEach(this::begin);
   }
 
   /** Follows each change of the queue, under the lock. Returns the tasks that need a thread. */
-  private List<WorkerTask> grantSlots() {
+  private List<WorkerTask> grantSlots(long nowNanos) {
+    if (closed) {
+      deferred.all().forEach(this::beginAgain);
+    }
     List<WorkerTask> due = new ArrayList<>(1);
-    for (WorkerTask task = queue.next(); task != null; task = queue.next()) {
+    for (WorkerTask task = queue.next(nowNanos); task != null; task = queue.next(nowNanos)) {
       if (!task.grant()) {
         due.add(task);
       }
     }
     idle = queue.fresh() == 0;
-    exhausted = !queue.hasThread();
-    if (!watched && queue.waiting() > 0 && sizes.max() > sizes.first()) {
+    crowded = !closed && queue.paying() >= sizes.forWaiting();
+    hasDeferred = deferred.size() > 0;
+    if (!watched && waiting() > 0 && sizes.max() > sizes.first()) {
       watched = true;
       new Watch().lookSoon();
     }
@@ -198,7 +218,10 @@ public final class WorkerPool implements Workers {
     synchronized (this) {
       ended++;
       queue.ended(task);
-      due = grantSlots();
+      if (task.successor() != null) {
+        deferred.add(task.successor(), task.successor().wasCutShort());
+      }
+      due = grantSlots(System.nanoTime());
     }
     WorkerTask next = due.isEmpty() ? null : due.removeFirst();
     due.forEach(this::begin);
@@ -227,18 +250,36 @@ public final class WorkerPool implements Workers {
         longSlots = AdmissionPolicy.slots(longSlots, sizes.first(), sizes.max(), wereIdle);
       }
       change(this::resize);
+      // one thread looks for all, since hundreds that poll would take a processor
+      for (WorkerTask task : interruptible()) {
+        if (task.isInterrupted()) {
+          change(() -> beginAgain(task));
+          task.wake();
+        }
+      }
     }
 
     private void resize() {
       long look = looks.incrementAndGet();
-      if (queue.waiting() == 0 && queue.begun().size() < sizes.first()) {
+      if (closed) {
+        return;
+      }
+      // one at a time, since each takes further memory once it runs
+      WorkerTask again = deferred.next(WorkerTask::takesRoom, queue.fresh() == 0);
+      if (again != null) {
+        again.enter(queue, Demand.NONE, System.nanoTime());
+      }
+      if (waiting() == 0 && queue.begun().size() < sizes.first()) {
         queue.resize(sizes.first(), sizes.first());
         watched = false;
         return;
       }
-      if (queue.waitingLong() > 0 || demandForSlots(System.nanoTime()) != Demand.NONE) {
+      if (!queue.waitingLong().isEmpty() || demandForSlots(System.nanoTime()) != Demand.NONE) {
         queue.begun().stream()
-            .filter(task -> look - task.activeAtLook() >= LOOKS_OF_LEASE)
+            .filter(
+                task ->
+                    look - task.activeAtLook()
+                        >= (task.isLong() && !wereIdle ? LOOKS_OF_BUSY_LEASE : LOOKS_OF_LEASE))
             .forEach(queue::releaseSlot);
       }
       if (queue.fresh() < sizes.first()) {
@@ -250,6 +291,32 @@ public final class WorkerPool implements Workers {
       queue.resize(growth.next(ended, queue.fresh(), (int) held), longSlots);
       lookSoon();
     }
+  }
+
+  private synchronized List<WorkerTask> interruptible() {
+    List<WorkerTask> all = new ArrayList<>(queue.waitingLong());
+    all.addAll(deferred.all());
+    return all;
+  }
+
+  /** Queues a task if it is a deferred one; under the lock. */
+  private void beginAgain(WorkerTask task) {
+    if (deferred.remove(task)) {
+      task.enter(queue, Demand.NONE, System.nanoTime());
+    }
+  }
+
+  /** Whether more tasks pay for their threads than the pool usually has. */
+  boolean isCrowded() {
+    return crowded;
+  }
+
+  synchronized boolean hasBacklog() {
+    return queue.hasBacklog(System.nanoTime());
+  }
+
+  boolean hasDeferred() {
+    return hasDeferred;
   }
 
   long looks() {
@@ -275,11 +342,6 @@ public final class WorkerPool implements Workers {
   }
 
   @Override
-  public boolean areExhausted() {
-    return exhausted;
-  }
-
-  @Override
   public void schedule(long afterMillis, Runnable task) {
     // the timer only passes work on, and the pool accepts it however full it is
     var unused = timer.schedule(() -> execute(task), afterMillis, TimeUnit.MILLISECONDS);
@@ -288,7 +350,12 @@ public final class WorkerPool implements Workers {
   /** Stops accepting tasks; those that it has are still run. */
   void shutDown() {
     timer.shutdownNow();
-    change(() -> closed = true);
+    change(
+        () -> {
+          closed = true;
+          // without the timer, nothing else would wake those that were interrupted
+          queue.resize(sizes.max(), Integer.MAX_VALUE);
+        });
   }
 
   @Override

@@ -41,7 +41,7 @@ class BufferGateTest {
           () -> used.updateAndGet(any -> live.get()),
           nanos::get);
   private final NodeWorkers workers =
-      new NodeWorkers(2, 100, 1L << 30, gate, Throwable::printStackTrace);
+      new NodeWorkers(2, 100, gate, Throwable::printStackTrace);
 
   @AfterEach
   void stop() {

@@ -2,14 +2,21 @@
 package io.tapdb.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Operation;
+import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.io.Preemption;
+import io.tapdb.testkit.Eventually;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,8 +24,12 @@ import org.junit.jupiter.api.Timeout;
 /** Tasks that do not end keep no other kind of task from a thread. */
 @Timeout(60)
 class NodeWorkersTest {
-  private final NodeWorkers workers =
-      new NodeWorkers(2, 100, 1L << 30, BufferGate.ofJvm(), Throwable::printStackTrace);
+  /** The threads that two thirds of the account pay for; the pool has at most 8. */
+  private static final int PAYABLE = 20;
+
+  private final MemoryAccount account =
+      MemoryAccount.root("operations", PAYABLE * 3L / 2 * AdmissionPolicy.THREAD_BYTES);
+  private final NodeWorkers workers = new NodeWorkers(2, 100, BufferGate.ofJvm(), Throwable::printStackTrace);
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   @AfterEach
@@ -63,9 +74,9 @@ class NodeWorkersTest {
     long service = Duration.ofSeconds(1).toNanos();
     workers.admission().served(false, System.nanoTime());
     for (int i = 0; i < 5; i++) {
-      workers.executeLong(end::join, service);
+      workers.executeLong(end::join, service, 0);
     }
-    runs(task -> workers.executeLong(task, service));
+    runs(task -> workers.executeLong(task, service, 0));
   }
 
   @Test
@@ -76,20 +87,90 @@ class NodeWorkersTest {
     runs(workers::tryExecute);
   }
 
+  /** An operation that is charged to the account, and ends when it is killed. */
+  private final class Charged implements Operation {
+    final Reservation memory = account.open();
+    volatile boolean isKilled;
+
+    @Override
+    public void checkForInterrupt() {
+      if (isKilled) {
+        throw new TapdbException(ErrorCode.INTERRUPTED, "killed");
+      }
+    }
+
+    @Override
+    public Reservation memory() {
+      return memory;
+    }
+
+    /** Computes until the test ends; no short request is ever served. */
+    void compute() {
+      while (!end.isDone()) {
+        checkForInterrupt();
+        Preemption.checkpoint(this);
+      }
+    }
+  }
+
+  private List<CompletableFuture<Void>> begin(List<Charged> operations) {
+    List<CompletableFuture<Void>> results =
+        operations.stream()
+            .map(each -> CompletableFuture.runAsync(each::compute, workers::tryExecute))
+            .toList();
+    Eventually.until(
+        "each pays for its thread",
+        () -> account.used() == (long) operations.size() * AdmissionPolicy.THREAD_BYTES);
+    return results;
+  }
+
   @Test
-  void aSmallHeapGetsFewFurtherThreads() {
-    assertThat(NodeWorkers.maxThreads(16, 256L << 20)).isEqualTo(20);
-    assertThat(NodeWorkers.maxThreads(16, 1L << 30)).isEqualTo(32);
-    assertThat(NodeWorkers.maxThreads(16, 1L << 36)).isEqualTo(64);
+  void longTasksPayForTheirThreadsAndLeaveThoseOfThePool() {
+    List<Charged> operations = Stream.generate(Charged::new).limit(PAYABLE).toList();
+    List<CompletableFuture<Void>> results = begin(operations);
+    runs(workers::tryExecute);
+    assertThat(CompletableFuture.runAsync(new Charged()::compute, workers::tryExecute))
+        .failsWithin(Duration.ofSeconds(30))
+        .withThrowableThat()
+        .withMessageContaining("one more long operation");
+    runs(workers::tryExecute);
+    assertThat(results).noneMatch(CompletableFuture::isDone);
+    operations.forEach(each -> each.isKilled = true);
+    Eventually.until("all have ended", () -> account.used() == 0);
+  }
+
+  /** Completes when it begins again, after it was refused. */
+  private CompletableFuture<Void> deferred(Charged operation) {
+    CompletableFuture<Void> again = new CompletableFuture<>();
+    Runnable first =
+        () -> {
+          assertThatThrownBy(operation::compute).hasMessageContaining("not enough memory");
+          assertThat(Preemption.defer(operation, () -> again.complete(null))).isTrue();
+        };
+    CompletableFuture.runAsync(first, workers::tryExecute).join();
+    return again;
+  }
+
+  @Test
+  void aDeferredTaskBeginsAgainWhenItIsKilledOrThereIsRoom() {
+    List<Charged> operations = Stream.generate(Charged::new).limit(PAYABLE).toList();
+    var unused = begin(operations);
+    Charged impatient = new Charged();
+    CompletableFuture<Void> first = deferred(new Charged());
+    CompletableFuture<Void> second = deferred(impatient);
+    impatient.isKilled = true;
+    assertThat(second).succeedsWithin(Duration.ofSeconds(30));
+    assertThat(first).isNotDone();
+    operations.forEach(each -> each.isKilled = true);
+    assertThat(first).succeedsWithin(Duration.ofSeconds(30));
   }
 
   @Test
   void aLongQueueDelaysNeitherShortRequestsNorTimers() {
     for (int i = 0; i < 200; i++) {
       workers.tryExecute(end::join);
-      workers.executeLong(end::join, 0);
+      workers.executeLong(end::join, 0, 0);
       workers.executeStopped(end::join);
-      workers.tryExecuteAttempt(end::join);
     }
     runs(workers::tryExecuteShort);
     runs(task -> workers.schedule(1, task));

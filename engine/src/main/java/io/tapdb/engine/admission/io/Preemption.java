@@ -17,8 +17,22 @@ public final class Preemption implements LargeBuffers.Gate {
   public interface Scheduler {
     Demand demand();
 
-    /** May block until the task's next turn; throws if the operation is interrupted meanwhile. */
+    /**
+     * May block until the task's next turn. Throws if the operation is interrupted meanwhile, or if
+     * it is long and has no memory for its thread.
+     */
     void checkpoint(Operation operation);
+
+    /** Notes that the task will call {@link #defer} if it fails for lack of memory. */
+    default void allowRestart() {}
+
+    /**
+     * Takes over an operation that has failed for lack of memory, if other long work is the cause.
+     * That task then runs after this one, as soon as there is room.
+     */
+    default boolean defer(Operation operation, Runnable again) {
+      return false;
+    }
 
     /** Counts a long write, and whether it had to wait. */
     void countLongWrite(boolean deferred);
@@ -89,6 +103,20 @@ public final class Preemption implements LargeBuffers.Gate {
     if (current != null && current.disabled == 0) {
       current.scheduler.checkpoint(operation);
     }
+  }
+
+  /** See {@link Scheduler#allowRestart}. */
+  public static void allowRestart() {
+    Preemption current = CURRENT.get();
+    if (current != null) {
+      current.scheduler.allowRestart();
+    }
+  }
+
+  /** See {@link Scheduler#defer}. */
+  public static boolean defer(Operation operation, Runnable again) {
+    Preemption current = CURRENT.get();
+    return current != null && current.scheduler.defer(operation, again);
   }
 
   /** A checkpoint at every so many entries of a loop that has no operation. */
