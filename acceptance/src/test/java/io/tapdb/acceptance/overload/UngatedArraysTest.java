@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
-import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.testkit.Mutant;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -70,6 +70,11 @@ public final class RunQueue<T> {
     paying.add(task);
   }
 
+  /** Notes that a task's thread is one of the pool's again. */
+  public void stopsPaying(T task) {
+    paying.remove(task);
+  }
+
   /** Gives a slot to a task, which has to be begun or woken; null if none can have one. */
   public @Nullable T next(long nowNanos) {
     while (runningLong.size() < longSlots && !waitingLong.isEmpty()) {

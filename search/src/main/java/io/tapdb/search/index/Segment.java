@@ -104,7 +104,8 @@ record Segment(
       LargeBuffers.admit(record.length());
       Preemption.disable();
       try {
-        var unused = blocks.write(writer, mapper, each.getKey(), record, blocks.hash(record), false);
+        var unused =
+            blocks.write(writer, mapper, each.getKey(), record, blocks.hash(record), false);
       } finally {
         Preemption.enable();
       }

@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.engine.admission.BufferQueue;
 import io.tapdb.engine.admission.HeapShortage;
 import io.tapdb.engine.admission.ShortOperation;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -19,6 +20,11 @@ final class BufferGate {
   /** An account that stays full for so long is held by work that will not end soon. */
   private static final long ACCOUNT_NANOS = 10_000_000_000L;
 
+  /** A waiting task keeps its thread, which takes about a sixth of this, mostly beside the heap. */
+  private static final long HEAP_BYTES_PER_WAITING_TASK = 1 << 20;
+
+  private final long maxWaiting;
+  private final AtomicLong waiting = new AtomicLong();
   private final Supplier<BufferQueue.Usage> usage;
   private final LongSupplier collect;
   private final LongSupplier nanos;
@@ -36,6 +42,7 @@ final class BufferGate {
    */
   BufferGate(
       long heapBytes, Supplier<BufferQueue.Usage> usage, LongSupplier collect, LongSupplier nanos) {
+    this.maxWaiting = heapBytes / HEAP_BYTES_PER_WAITING_TASK;
     this.usage = usage;
     this.collect = collect;
     this.nanos = nanos;
@@ -74,17 +81,25 @@ final class BufferGate {
   }
 
   /** Waits for a charge to an account to succeed; false if it does not. */
-  boolean await(BooleanSupplier charge, Operation request) {
+  boolean await(BooleanSupplier charge, Operation request, Runnable beforeWaiting) {
     ShortOperation.requireTimeIfLimited(request);
-    long begun = nanos.getAsLong();
-    while (nanos.getAsLong() - begun < ACCOUNT_NANOS && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(this, CHECK_NANOS);
-      request.checkForInterrupt();
-      if (charge.getAsBoolean()) {
-        return true;
+    try {
+      if (waiting.incrementAndGet() > maxWaiting) {
+        return false;
       }
+      long begun = nanos.getAsLong();
+      beforeWaiting.run();
+      while (nanos.getAsLong() - begun < ACCOUNT_NANOS && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(this, CHECK_NANOS);
+        request.checkForInterrupt();
+        if (charge.getAsBoolean()) {
+          return true;
+        }
+      }
+      return false;
+    } finally {
+      waiting.decrementAndGet();
     }
-    return false;
   }
 
   @GuardedBy("this")
@@ -131,14 +146,19 @@ final class BufferGate {
      * @param request goes on in the end, with or without room, unless it may be refused
      */
     void await(long bytes, Operation request, Runnable beforeWaiting) {
+      boolean tooMany = waiting.incrementAndGet() > maxWaiting;
       try {
         ShortOperation.requireTimeIfLimited(request);
+        if (tooMany && request.mayBeRefused()) {
+          throw HeapShortage.refusal(bytes);
+        }
         beforeWaiting.run();
         while (isWaiting(bytes, request.mayBeRefused())) {
           request.checkForInterrupt();
           LockSupport.parkNanos(this, CHECK_NANOS);
         }
       } finally {
+        waiting.decrementAndGet();
         synchronized (BufferGate.this) {
           queue.withdraw(this);
         }

@@ -97,9 +97,7 @@ public final class NodeProcess implements AutoCloseable {
     int processors = hosting.isGuest() ? 1 : Runtime.getRuntime().availableProcessors();
     ThreadCounts threads = ThreadCounts.of(processors, limits.workers(), hosting.heapBytes());
     BufferGate gate = BufferGate.ofJvm();
-    this.workers =
-        new NodeWorkers(
-            threads.workers(), limits.workerQueue(), gate, this::fault);
+    this.workers = new NodeWorkers(threads.workers(), limits.workerQueue(), gate, this::fault);
     OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
     this.port =
         new PortListener(MachineShare.portSettings(threads.loops(), connections, oplog, log));

@@ -72,18 +72,12 @@ final class NodeWorkers implements Workers {
    * @param threads the usual number in each pool of clients
    * @param queue number of tasks that wait in a pool at which it refuses new requests
    */
-  NodeWorkers(
-      int threads, int queue, BufferGate gate, Consumer<Throwable> onFault) {
-    this(
-        "",
-        threads,
-        queue,
-        gate,
-        onFault,
-        reserveFor(threads, queue, gate, onFault));
+  NodeWorkers(int threads, int queue, BufferGate gate, Consumer<Throwable> onFault) {
+    this("", threads, queue, gate, onFault, reserveFor(threads, queue, gate, onFault));
   }
 
-  private static NodeWorkers reserveFor(int threads, int queue, BufferGate gate, Consumer<Throwable> onFault) {
+  private static NodeWorkers reserveFor(
+      int threads, int queue, BufferGate gate, Consumer<Throwable> onFault) {
     int few = Math.ceilDiv(threads, CLIENT_THREADS_PER_RESERVED);
     return new NodeWorkers("reserve-", few, queue, gate, onFault, null);
   }

@@ -158,6 +158,20 @@ public final class WorkerPool implements Workers {
     change(() -> task.enter(queue, demand, nowNanos));
   }
 
+  /** Leaves the slot and the thread of a task to others, while it waits for memory. */
+  void standAside(WorkerTask task) {
+    change(
+        () -> {
+          queue.pays(task);
+          queue.releaseSlot(task);
+        });
+  }
+
+  /** Ends that for a task that does not pay for its thread; it goes on without a slot. */
+  void rejoin(WorkerTask task) {
+    change(() -> queue.stopsPaying(task));
+  }
+
   void cancelWait(WorkerTask task) {
     change(() -> queue.cancelWait(task));
   }

@@ -286,15 +286,38 @@ final class WorkerTask implements Preemption.Scheduler {
       visitor = pool.gate().visitor();
     }
     if (!visitor.ask(bytes)) {
-      pool.admission().bufferWaits.increment();
-      visitor.await(bytes, request.get(), beforeWaiting);
+      try {
+        visitor.await(
+            bytes,
+            request.get(),
+            () -> {
+              standAside();
+              beforeWaiting.run();
+            });
+      } finally {
+        rejoin();
+      }
     }
   }
 
   @Override
   public boolean await(BooleanSupplier charge, Operation request) {
+    try {
+      return pool.gate().await(charge, request, this::standAside);
+    } finally {
+      rejoin();
+    }
+  }
+
+  private void standAside() {
+    pool.standAside(this);
     pool.admission().bufferWaits.increment();
-    return pool.gate().await(charge, request);
+  }
+
+  private void rejoin() {
+    if (payer == null) {
+      pool.rejoin(this);
+    }
   }
 
   @Override

@@ -16,10 +16,12 @@ import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.invariant.io.LargeBuffers;
 import io.tapdb.testkit.Eventually;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,8 +42,7 @@ class BufferGateTest {
           () -> new BufferQueue.Usage(used.get(), used.get()),
           () -> used.updateAndGet(any -> live.get()),
           nanos::get);
-  private final NodeWorkers workers =
-      new NodeWorkers(2, 100, gate, Throwable::printStackTrace);
+  private final NodeWorkers workers = new NodeWorkers(2, 100, gate, Throwable::printStackTrace);
 
   @AfterEach
   void stop() {
@@ -71,6 +72,16 @@ class BufferGateTest {
     assertThat(allocated).isNotDone();
     live.set(0);
     assertThat(allocated).succeedsWithin(SOON);
+  }
+
+  @Test
+  void requestsThatWaitLeaveTheThreadsOfThePoolToOthersAndHaveALimit() {
+    List<CompletableFuture<Void>> all =
+        Stream.generate(() -> waiting(() -> {})).limit(HEAP_BYTES >> 20).toList();
+    assertThat(CompletableFuture.runAsync(() -> {}, workers::tryExecute)).succeedsWithin(SOON);
+    fails(allocate(() -> {}, workers::tryExecute), "no room");
+    live.set(0);
+    assertThat(all).allSatisfy(each -> assertThat(each).succeedsWithin(SOON));
   }
 
   @Test

@@ -29,7 +29,8 @@ class NodeWorkersTest {
 
   private final MemoryAccount account =
       MemoryAccount.root("operations", PAYABLE * 3L / 2 * AdmissionPolicy.THREAD_BYTES);
-  private final NodeWorkers workers = new NodeWorkers(2, 100, BufferGate.ofJvm(), Throwable::printStackTrace);
+  private final NodeWorkers workers =
+      new NodeWorkers(2, 100, BufferGate.ofJvm(), Throwable::printStackTrace);
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   @AfterEach
