@@ -40,6 +40,14 @@ public final class Reservation implements AutoCloseable {
     }
   }
 
+  /** As {@link #grow}, for a holder that has its own way to wait. */
+  public void growAtOnce(long more, String purpose) {
+    MemoryAccount full = take(more);
+    if (full != null) {
+      throw full.refusal(purpose, more);
+    }
+  }
+
   private boolean awaitRoom(long more) {
     MemoryAccount own = account;
     return own != null && own.awaitRoom(bytes, more, () -> tryGrow(more));

@@ -10,6 +10,7 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import io.tapdb.harness.set.SetShape;
 import io.tapdb.harness.set.TestCluster;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many readers of an oplog with large transactions are all served by a small node. */
+/** A small node serves all of many clients that want large transactions or documents at once. */
 class LargeEntriesTest {
   private static final int READERS = 40;
   private static final int TRANSACTIONS = 3;
@@ -97,6 +98,19 @@ class LargeEntriesTest {
     }
     MongoCollection<Document> oplog = client.getDatabase("local").getCollection("oplog.rs");
     atOnce(reader -> assertThat(oplog.countDocuments(Filters.eq("o._id", "last"))).isEqualTo(2));
+  }
+
+  @Test
+  @Tag("full")
+  void writersThatConflictOnLargeDocuments() {
+    MongoCollection<Document> scans = shop.getCollection("scans");
+    String text = "x".repeat(15_000_000);
+    int documents = 8;
+    for (int i = 0; i < documents; i++) {
+      scans.insertOne(new Document("_id", i).append("text", text));
+    }
+    atOnce(writer -> scans.updateOne(Filters.eq(writer % documents), Updates.inc("n", 1)));
+    assertThat(scans.countDocuments(Filters.eq("n", READERS / documents))).isEqualTo(documents);
   }
 
   @Test

@@ -32,6 +32,8 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
   /** A finished plan up to this size is free: the limits of requests bound their number. */
   private static final int FREE_BYTES = 16 * 1024;
 
+  private static final String PURPOSE = "the documents and index keys of a write";
+
   private final Reservation reservation;
   private final WorkMeter work;
   private final long maxKeyBytes;
@@ -133,13 +135,26 @@ final class PlanMemory implements WriteMemory, AutoCloseable {
     }
   }
 
+  /**
+   * Does not wait on its thread for other plans: they may be parked behind the {@link
+   * WriteReservation} of this one, which ends only with this attempt.
+   */
   private void grow(long more) {
+    boolean wasBesidePlans = isBesidePlans();
     try {
-      reservation.grow(more, "the documents and index keys of a write");
+      if (wasBesidePlans) {
+        reservation.growAtOnce(more, PURPOSE);
+      } else {
+        reservation.grow(more, PURPOSE);
+      }
     } catch (TapdbException refusal) {
       isAwaited = true;
-      throw new NoRoom(refusal, others.heldByPlans() - taken >= MemoryClaim.STEP_BYTES);
+      throw new NoRoom(refusal, wasBesidePlans || isBesidePlans());
     }
+  }
+
+  private boolean isBesidePlans() {
+    return others.heldByPlans() - taken >= MemoryClaim.STEP_BYTES;
   }
 
   @Override
