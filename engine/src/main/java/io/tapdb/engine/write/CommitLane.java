@@ -4,12 +4,9 @@ package io.tapdb.engine.write;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
-import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
-import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.VersionStore;
-import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OpTime;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,10 +19,9 @@ import java.util.function.Consumer;
  *
  * <p><b>Threads.</b> The lane has none. A thread that submits a plan and finds the lane free does
  * the work, for itself and for plans submitted meanwhile; other threads leave their plan and return
- * ({@link LaneQueue}). That thread may be an event loop, on which heartbeats arrive, so after a
- * short stint it leaves the rest to a worker. While there is no room in the log or in memory
- * ({@link Admission}), nothing is processed and the plans wait; {@link #resume} must be called when
- * there may be room again.
+ * ({@link LaneQueue}, {@link LaneRunner}). While there is no room in the log or in memory ({@link
+ * Admission}), nothing is processed and the plans wait; {@link #resume} must be called when there
+ * may be room again.
  *
  * <p><b>Nothing long.</b> Writes of many documents come in parts ({@link PlanBuilder#isFull}), and
  * costly ones are never planned here ({@link WriteReservations}). Large ones wait aside when memory
@@ -39,23 +35,16 @@ import java.util.function.Consumer;
  * the lane then refuses all writes: what was published can still be read.
  */
 public final class CommitLane implements Writer {
-  /** What a thread commits for others before it hands the lane to a worker: a few milliseconds. */
-  private static final long STINT_BYTES = 1 << 20;
-
-  /** The most items in a stint, however small they are. */
-  static final int STINT_ITEMS = 256;
-
   private final VersionStore store;
   private final CatalogHistory catalogs;
   private final Applier applier;
   private final PlanCommitter planCommitter;
-  private final WriteProcessor writeProcessor;
+  private final LaneRunner runner;
   private final EntryApplier entryApplier;
   private final OpTimes opTimes;
   private final WriteGateHolder leadership = new WriteGateHolder();
   private final Admission admission;
   private final LaneQueue queue;
-  private final Executor planners;
   private final Consumer<Throwable> onFault;
   private final Transactions transactions;
   private final WriteReservations reservations;
@@ -86,7 +75,7 @@ public final class CommitLane implements Writer {
       VersionStore store, CatalogHistory catalogs, Journal journal, Environment environment) {
     this.store = store;
     this.catalogs = catalogs;
-    this.planners = work -> environment.planners().execute(() -> guarded(work));
+    Executor planners = work -> environment.planners().execute(() -> guarded(work));
     this.accounts = environment.accounts();
     this.onFault = environment.onFault();
     this.opTimes = new OpTimes(environment.clock(), store.published());
@@ -99,10 +88,12 @@ public final class CommitLane implements Writer {
     this.waiting = new WaitingWrites(this::enqueue, store, admission, accounts);
     this.longWrites = new LongWrites(this, store, journal, environment.clock(), planners);
     this.transactions = new Transactions(this, store, catalogs, journal, environment);
-    this.writeProcessor =
-        new WriteProcessor(this, store, catalogs, planCommitter, admission, planners);
     this.entryApplier =
         new EntryApplier(store, catalogs, applier, opTimes, environment.processors());
+    WriteProcessor writes =
+        new WriteProcessor(this, store, catalogs, planCommitter, admission, planners);
+    LaneRunner.Handlers handlers = new LaneRunner.Handlers(writes, entryApplier, longWrites);
+    this.runner = new LaneRunner(this, store, queue, admission, handlers, planners, onFault);
   }
 
   /** The timestamp of the last write to {@code admin.system.*}, which may not be visible yet. */
@@ -197,7 +188,7 @@ public final class CommitLane implements Writer {
 
   void enqueue(LaneItem item) {
     if (queue.add(item)) {
-      drain(STINT_BYTES);
+      runner.runStint();
     }
   }
 
@@ -293,7 +284,7 @@ public final class CommitLane implements Writer {
   /** Resumes work if the lane has stopped because there was no room. */
   public void resume() {
     if (queue.resume()) {
-      drain(STINT_BYTES);
+      runner.runStint();
     }
     waiting.resume();
     longWrites.resume();
@@ -369,117 +360,12 @@ public final class CommitLane implements Writer {
     close();
   }
 
-  /** Does the first item, and those after it as far as they fit into the stint. */
-  private void drain(long stintBytes) {
-    Preemption.disable();
-    try {
-      long left = stintBytes;
-      LaneItem item = queue.next();
-      while (item != null) {
-        if (!run(item)) {
-          return;
-        }
-        boolean done = !(item instanceof OplogBatch batch) || passed(batch);
-        if (done && !queue.done()) {
-          return;
-        }
-        left -= Math.max(queue.first().bytes(), STINT_BYTES / STINT_ITEMS);
-        left -= longWrites.hasTurn(queue.first()) ? STINT_BYTES : 0;
-        // the workers of a closed lane may have stopped
-        if (left < 0 && !admission.isClosed()) {
-          planners.execute(() -> drain(Long.MAX_VALUE));
-          return;
-        }
-        item = queue.next();
-      }
-    } catch (Throwable fault) {
-      onFault.accept(fault);
-    } finally {
-      Preemption.enable();
-    }
-  }
-
-  /** Does an item, or a part of a batch; false if the lane now belongs to other threads. */
-  private boolean run(LaneItem item) {
-    OpTime before = store.published();
-    try {
-      switch (item) {
-        case WriteJob<?> job -> writeProcessor.run(job);
-        case TransactionStatement<?> statement -> transactions.waits().run(statement);
-        case LaneItem.Errand errand -> errand.work().run();
-        case OplogBatch batch -> {
-          return step(batch);
-        }
-      }
-    } catch (RuntimeException failure) {
-      abandon(item, failure);
-    }
-    longWrites.endTurn(item, before);
-    return true;
-  }
-
-  /** Ends an item that could not read, and may be half done; rethrows any other failure. */
-  private void abandon(LaneItem item, RuntimeException failure) {
-    if (DamagedDataException.in(failure) == null && !DiskErrors.isOfFileLimit(failure)) {
-      throw failure;
-    }
-    // first, so that nothing half done is flushed
-    onFault.accept(failure);
-    freeze(ErrorCode.INTERRUPTED_AT_SHUTDOWN);
-    item.abandon(admission.whyClosed());
-  }
-
   private void guarded(Runnable work) {
     try {
       work.run();
     } catch (Throwable fault) {
       onFault.accept(fault);
     }
-  }
-
-  /** Applies a part of a batch; false if the lane now belongs to threads that prepare it. */
-  private boolean step(OplogBatch batch) {
-    if (admission.isClosed()) {
-      batch.fail(admission.whyClosed());
-      return true;
-    }
-    if (leadership.gate().isOpen()) {
-      throw new IllegalStateException("a primary cannot apply entries from another node");
-    }
-    return entryApplier.step(batch, this::prepareElsewhere, () -> endPause(batch));
-  }
-
-  /** The lane waits for this work, which therefore waits for nothing. */
-  private void prepareElsewhere(Runnable part) {
-    planners.execute(
-        () -> {
-          Preemption.disable();
-          try {
-            part.run();
-          } finally {
-            Preemption.enable();
-          }
-        });
-  }
-
-  /** Continues on the thread that was the last to finish its part of a batch. */
-  private void endPause(OplogBatch batch) {
-    try {
-      entryApplier.put(batch);
-    } catch (RuntimeException failure) {
-      abandon(batch, failure);
-    }
-    if (!passed(batch) || queue.done()) {
-      drain(STINT_BYTES);
-    }
-  }
-
-  private boolean passed(OplogBatch batch) {
-    if (queue.passed(batch)) {
-      batch.notifyListener();
-      return true;
-    }
-    return false;
   }
 
   /** Runs a task immediately without logging it; in recovery, when nothing else uses the lane. */

@@ -58,8 +58,8 @@ class LongPlansTest {
 
   @Test
   void aThreadCommitsOnlySoManySmallWritesOfOthers() {
-    List<End<Integer>> others = arriveMeanwhile(3 * CommitLane.STINT_ITEMS, "");
-    assertThat(others).filteredOn(end -> end.calls == 1).hasSize(CommitLane.STINT_ITEMS);
+    List<End<Integer>> others = arriveMeanwhile(3 * LaneRunner.STINT_ITEMS, "");
+    assertThat(others).filteredOn(end -> end.calls == 1).hasSize(LaneRunner.STINT_ITEMS);
     scene.planners.remove().run();
     assertThat(others).allMatch(end -> end.calls == 1);
     assertThat(scene.documents()).hasSameSizeAs(others);
