@@ -97,14 +97,26 @@ class ReadMemoryTest {
 
   @Test
   void aCursorOnTheOplogPaysForTheEntryAtWhichItStands() {
-    node.fill("c", 1, 2, "pad: '" + "x".repeat(1_200_000) + "'");
+    assertThat(heldAtEntryOf(240_000)).allMatch(held -> held > 240_000);
+  }
+
+  @Test
+  void aCursorOnTheOplogKeepsNoLargeEntry() {
+    assertThat(heldAtEntryOf(1_200_000)).allMatch(held -> held < 200_000);
+  }
+
+  /** What a cursor on the oplog holds at such an entry, forwards and backwards. */
+  private List<Long> heldAtEntryOf(int bytes) {
+    node.fill("c", 1, 2, "pad: '" + "x".repeat(bytes) + "'");
+    List<Long> held = new ArrayList<>();
     for (String order : List.of("1", "-1")) {
       String find = "{find: 'oplog.rs', filter: {op: 'i'}, projection: {op: 1}, batchSize: 1, ";
       String id = idOf(node.ok("local", find + "sort: {$natural: " + order + "}}"));
-      assertThat(cursors.used()).isGreaterThan(1_200_000);
+      held.add(cursors.used());
       node.ok("local", "{killCursors: 'oplog.rs', cursors: [" + id + "]}");
       assertThat(cursors.used()).isZero();
     }
+    return held;
   }
 
   @Test

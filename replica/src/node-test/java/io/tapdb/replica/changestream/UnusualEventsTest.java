@@ -93,17 +93,28 @@ class UnusualEventsTest {
 
   @Test
   void aTransactionThatOnlyOneStreamHoldsCountsAsItsMemory() {
+    assertThat(heldInsideTransactionOf(200_000)).isGreaterThan(200_000);
+  }
+
+  @Test
+  void aLargeTransactionIsNotHeldBetweenBatches() {
+    assertThat(heldInsideTransactionOf(1 << 20)).isLessThan(10_000);
+  }
+
+  /** What the cursors hold while a late stream stands after the first event of a transaction. */
+  private long heldInsideTransactionOf(int bytes) {
     WatchedNode.Client shared = member.watch("");
     WatchedNode.Client late = member.watch("");
-    member.insertTogether("{_id: 1}, {_id: 2, a: '" + "x".repeat(1 << 20) + "'}");
+    member.insertTogether("{_id: 1}, {_id: 2, a: '" + "x".repeat(bytes) + "'}");
     assertThat(ids(shared.next(1))).containsExactly("1");
     assertThat(node.cursorBytes()).isLessThan(10_000);
     member.writeElsewhere(4500);
     assertThat(ids(late.next(1))).containsExactly("1");
-    assertThat(node.cursorBytes()).isGreaterThan(1 << 20);
+    long held = node.cursorBytes();
     assertThat(ids(late.next(9))).containsExactly("2");
     assertThat(ids(shared.next(9))).containsExactly("2");
     assertThat(node.cursorBytes()).isLessThan(10_000);
+    return held;
   }
 
   @Test
