@@ -9,7 +9,6 @@ import io.tapdb.commands.dispatch.Command;
 import io.tapdb.commands.document.NamedStreams;
 import io.tapdb.commands.feed.FeedCommand;
 import io.tapdb.commands.link.CollectionLinks;
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.links.clone.BackgroundWrites;
 import io.tapdb.links.clone.CloneFactory;
 import io.tapdb.links.clone.Clones;
@@ -22,7 +21,6 @@ import io.tapdb.links.cluster.OwnBuilds;
 import io.tapdb.links.cluster.ReplicaLevels;
 import io.tapdb.links.cluster.TakeoverHealth;
 import io.tapdb.links.feed.FeedContext;
-import io.tapdb.links.feed.FeedRules;
 import io.tapdb.links.feed.Feeds;
 import io.tapdb.links.job.Jobs;
 import io.tapdb.links.report.LinkHealth;
@@ -48,27 +46,27 @@ public final class LinkAssembly {
   private LinkAssembly() {}
 
   /** The feeds that the node serves and reads. */
-  public static Feeds feeds(NodeContext node, NodePorts ports, FeedRules rules) {
+  public static Feeds feeds(NodeContext node, NodePorts ports) {
     FeedContext context =
         new FeedContext(
             node.data(),
             node.member(),
             node.watching().tail(),
             node.watching().requests(),
-            rules,
+            node.limits().roundDocuments(),
             ports);
     return new Feeds(context, node.bugs(), node.operations().memory().operations());
   }
 
   /** The links into the node, with their control and their reports. */
   public static LinkServices services(
-      NodeContext node, Feeds feeds, NodePorts ports, LinkRules rules, boolean inMemory) {
+      NodeContext node, Feeds feeds, NodePorts ports, boolean inMemory) {
     LinkHost host = new LinkHost(node.data(), node.member(), node.process(), feeds);
     Links links =
         new Links(
             host,
             new DeclaredLinks(host, node.access(), node.levels(), node.clock()),
-            new LinkFactory(host, rules, node.workers(), node.bugs(), node.clock(), node.log()),
+            new LinkFactory(host, node.workers(), node.bugs(), node.clock(), node.log()),
             node.workers());
     MemberReport own =
         new MemberReport(

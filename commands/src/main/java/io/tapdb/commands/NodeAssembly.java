@@ -79,7 +79,6 @@ final class NodeAssembly {
 
   private final NodeSettings settings;
   private final NodePorts ports;
-  private final SafetyRules rules;
   private final MemberFiles files;
   private final LogTap log;
   private final Parameters parameters = new Parameters();
@@ -93,9 +92,8 @@ final class NodeAssembly {
   private Concerns concerns;
 
   /** Opens the data and replays the oplog. */
-  NodeAssembly(NodeSettings settings, NodePorts basePorts, SafetyRules rules) throws IOException {
+  NodeAssembly(NodeSettings settings, NodePorts basePorts) throws IOException {
     this.settings = settings;
-    this.rules = rules;
     parameters.setAtStart(settings.parameters());
     NodeClock clock = new OffsetClock(basePorts.clock(), parameters.clockOffsetMillis);
     this.clusterClock = new ClusterClock(clock);
@@ -117,9 +115,7 @@ final class NodeAssembly {
     }
     this.failPoints = new FailPoints(ports.random());
     NodeMemory memory = NodeMemory.of(settings.limits().memory());
-    this.data =
-        NodeData.open(
-            ports, settings, files, rules.transactions(), memory, UserDirectoryCache::tryReading);
+    this.data = NodeData.open(ports, settings, files, memory, UserDirectoryCache::tryReading);
     this.operations =
         new OperationRegistry(ports.clock(), memory, new NodeScripting(ports, parameters, data));
     this.cursors = new Cursors(ports.random(), ports.clock(), Cursors.BASE_BYTES, memory.cursors());
@@ -176,14 +172,14 @@ final class NodeAssembly {
     log.listen(node.history()::logged);
     member.start();
     new SmallFileMender(ports, data.damage(), parameters).start();
-    Forming.start(member, ports, rules.founding());
+    Forming.start(member, ports);
     return node;
   }
 
   /** A node with the given membership. */
   ReplicaNode node(Membership member) throws IOException {
     concerns = Concerns.of(member, data, parameters, ports.clock(), ports.workers().reserve());
-    Watching watching = Watching.of(ports.workers(), ports.clock(), member, data, rules.streams());
+    Watching watching = Watching.of(ports.workers(), ports.clock(), member, data);
     NodeContext context =
         new NodeContext(
             data,
@@ -218,8 +214,8 @@ final class NodeAssembly {
             ports.process(),
             ports.onFault());
     data.formatGate(new LevelGate(context.levels(), ports.clock()));
-    Feeds feeds = LinkAssembly.feeds(context, ports, rules.feeds());
-    return ReplicaNode.begin(ports, context, feeds, settings, rules);
+    Feeds feeds = LinkAssembly.feeds(context, ports);
+    return ReplicaNode.begin(ports, context, feeds, settings);
   }
 
   private RequestHooks requestHooks(Membership member) {
@@ -238,7 +234,7 @@ final class NodeAssembly {
   }
 
   private Member member() throws IOException {
-    Progress progress = new Progress(rules.commit());
+    Progress progress = new Progress();
     StartFacts facts =
         new StartFacts(
             settings.setName(),
@@ -246,7 +242,7 @@ final class NodeAssembly {
             LogPositions.at(new Position(data.oplog().last(), 0)),
             isIncomplete() ? MemberState.STARTUP2 : MemberState.SECONDARY,
             data.oplog().isEmpty() || isCatchingUp());
-    ElectionCore core = new ElectionCore(coreSettings(), rules.voting(), ports.random(), facts);
+    ElectionCore core = new ElectionCore(coreSettings(), ports.random(), facts);
     return new Member(
         new MemberSetup(
             settings.setName(),
@@ -280,8 +276,7 @@ final class NodeAssembly {
 
   private DataPlane dataPlane(Progress progress, DataEvents events) {
     SyncRepairContext repairContext =
-        new SyncRepairContext(
-            ports, data, files, parameters, progress, events, this::interrupt, rules.copies());
+        new SyncRepairContext(ports, data, files, parameters, progress, events, this::interrupt);
     InitialSync initialSync = new InitialSync(repairContext);
     return Replication.start(
         new DataPlaneSetup(

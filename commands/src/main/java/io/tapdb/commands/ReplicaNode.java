@@ -75,8 +75,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final NodeReadiness readiness;
   private final Scrubber scrubber;
 
-  private ReplicaNode(
-      NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules)
+  private ReplicaNode(NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings)
       throws IOException {
     this.ports = ports;
     this.data = context.data();
@@ -84,8 +83,7 @@ public final class ReplicaNode implements AutoCloseable {
     this.checkpoints =
         new Checkpoints(
             data, ports.clock(), ports.random(), ports.workers().reserve(), ports.log());
-    this.links =
-        LinkAssembly.services(context, feeds, ports, rules.links(), settings.volatileStore());
+    this.links = LinkAssembly.services(context, feeds, ports, settings.volatileStore());
     this.clusters = LinkAssembly.clusters(context, ports, links);
     this.history = new History(context, ports);
     this.commands =
@@ -114,29 +112,19 @@ public final class ReplicaNode implements AutoCloseable {
    *     says what to do
    */
   public static ReplicaNode open(NodeSettings settings, NodePorts ports) throws IOException {
-    return open(settings, ports, SafetyRules.SOUND);
-  }
-
-  /**
-   * Opens a node with replaceable safety rules, so that tests can check that violations are
-   * detected.
-   */
-  public static ReplicaNode open(NodeSettings settings, NodePorts ports, SafetyRules rules)
-      throws IOException {
-    return new NodeAssembly(settings, ports, rules).node();
+    return new NodeAssembly(settings, ports).node();
   }
 
   /** Opens a node with a membership that the caller provides. */
   static ReplicaNode open(NodeSettings settings, NodePorts ports, Membership member)
       throws IOException {
-    return new NodeAssembly(settings, ports, SafetyRules.SOUND).node(member);
+    return new NodeAssembly(settings, ports).node(member);
   }
 
   /** Accepts requests from here on; called once everything is constructed. */
-  static ReplicaNode begin(
-      NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings, SafetyRules rules)
+  static ReplicaNode begin(NodePorts ports, NodeContext context, Feeds feeds, NodeSettings settings)
       throws IOException {
-    ReplicaNode node = new ReplicaNode(ports, context, feeds, settings, rules);
+    ReplicaNode node = new ReplicaNode(ports, context, feeds, settings);
     node.start();
     return node;
   }

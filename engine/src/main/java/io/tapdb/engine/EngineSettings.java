@@ -3,7 +3,6 @@ package io.tapdb.engine;
 
 import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.StoreSettings;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.WriteAccounts;
 
@@ -12,7 +11,7 @@ import io.tapdb.engine.write.WriteAccounts;
  * with the same settings.
  *
  * @param store budgets of versions in memory
- * @param transactions limits and rules of transactions
+ * @param transactions limits of transactions
  * @param catalog the accounts of collections, indexes and views
  * @param writes the accounts of open transactions and of what is applied
  */
@@ -25,7 +24,7 @@ public record EngineSettings(
   public static EngineSettings ofHeap(long heapBytes) {
     return new EngineSettings(
         StoreSettings.ofHeap(heapBytes),
-        Transactions.Settings.ofHeap(heapBytes, TransactionRules.SOUND),
+        Transactions.Settings.ofHeap(heapBytes),
         CatalogMemory.unlimited(),
         WriteAccounts.ofHeap(heapBytes));
   }

@@ -7,7 +7,6 @@ import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.catalog.Trait;
 import io.tapdb.engine.follow.EditRow;
 import io.tapdb.engine.follow.FollowOrigin;
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.follow.LinkTarget;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.TaskOutcome;
@@ -82,26 +81,22 @@ public final class Links {
 
   /** Plans and writes the next task of a batch. */
   public void follow(LinkTarget target, OriginBatch batch, WriteListener<TaskOutcome> listener) {
-    follow(target, batch, false, LinkRules.SOUND, listener);
+    follow(target, batch, false, listener);
   }
 
   /**
-   * The same with all choices.
+   * The same, or a task that skips what cannot be made.
    *
    * @param skip whether the task is only the next entry or document, without the changes of it that
    *     cannot be made; these are noted in the row, whose state does not matter
    */
   public void follow(
-      LinkTarget target,
-      OriginBatch batch,
-      boolean skip,
-      LinkRules rules,
-      WriteListener<TaskOutcome> listener) {
+      LinkTarget target, OriginBatch batch, boolean skip, WriteListener<TaskOutcome> listener) {
     DataSet set = setOf(target.id());
     OwnOperation own = new OwnOperation();
     Reservation memory = set.lane().accounts().operations().open();
     WriteContext context = writes.context(new Writes.Call(own.charging(memory), false));
-    FollowOrigin.Setting setting = new FollowOrigin.Setting(context, set.maxBytesAtOnce(), rules);
+    FollowOrigin.Setting setting = new FollowOrigin.Setting(context, set.maxBytesAtOnce());
     FollowOrigin task = new FollowOrigin(target, batch, skip, setting);
     WriteListener<TaskOutcome> releasing =
         WriteListener.of(

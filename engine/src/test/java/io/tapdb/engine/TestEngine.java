@@ -34,7 +34,6 @@ import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.Transaction;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.engine.write.WriteListener;
@@ -74,8 +73,7 @@ public final class TestEngine {
   private static final FindRequest.Options OPTIONS =
       new FindRequest.Options(false, false, true, 100 << 20);
 
-  private static final Transactions.Settings TRANSACTIONS =
-      Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND);
+  private static final Transactions.Settings TRANSACTIONS = Transactions.Settings.ofHeap(1 << 28);
 
   /** An entry as it was logged. */
   public record Logged(OpTime opTime, byte[] entry) {}

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchEvents;
 import io.tapdb.search.io.DiskDirectories;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class ConcurrentSearchTest {
 
   @Test
   void everySearchEqualsAScan(@TempDir Path directory) throws Exception {
-    SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND, new DiskDirectories(directory));
+    SearchedEngine engine = new SearchedEngine(new DiskDirectories(directory));
     engine.create("default", SearchedEngine.TEXT);
     engine.settle();
     Engine shared = engine.test.engine();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.TestEngine;
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.LeftOut;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 class DynamicFieldsTest {
-  private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
+  private final SearchedEngine engine = new SearchedEngine();
   private final TestEngine test = engine.test;
 
   DynamicFieldsTest() {

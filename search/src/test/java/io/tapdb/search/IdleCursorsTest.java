@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.search.index.HeapDirectories;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +14,7 @@ import org.junit.jupiter.api.Test;
 class IdleCursorsTest {
   private static final int DOCUMENT_BYTES = 400_000;
 
-  private final SearchedEngine engine =
-      new SearchedEngine(IndexingRules.SOUND, new HeapDirectories());
+  private final SearchedEngine engine = new SearchedEngine(new HeapDirectories());
   private final List<QueryCursor> cursors = new ArrayList<>();
 
   /** Leaves so many cursors on an overlay with one large document. */

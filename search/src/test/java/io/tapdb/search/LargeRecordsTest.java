@@ -4,7 +4,6 @@ package io.tapdb.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.DocWriter;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.search.index.Directories;
 import io.tapdb.search.index.HeapDirectories;
 import java.io.IOException;
@@ -24,7 +23,7 @@ class LargeRecordsTest {
 
   @Test
   void aQueryWaitsWhileTheIndexerAnalysesALargeRecord() throws Exception {
-    SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND, new Watched());
+    SearchedEngine engine = new SearchedEngine(new Watched());
     engine.create("default", SearchedEngine.TEXT);
     engine.settle();
     // small ones keep the mean size within what a query lays over the files

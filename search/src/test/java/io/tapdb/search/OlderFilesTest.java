@@ -4,7 +4,6 @@ package io.tapdb.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Json;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchEvents;
 import io.tapdb.engine.searchindex.VersionStatus;
 import java.io.IOException;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OlderFilesTest {
   private static final int MANY = 5 * SearchedEngine.OVERLAY_RECORDS;
 
-  private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
+  private final SearchedEngine engine = new SearchedEngine();
 
   private int ids;
 

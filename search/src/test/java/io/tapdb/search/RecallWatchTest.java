@@ -3,7 +3,6 @@ package io.tapdb.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.Recall;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Goal: a member measures the recall of its vector indexes by itself, and follows their changes.
  */
 class RecallWatchTest {
-  private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
+  private final SearchedEngine engine = new SearchedEngine();
 
   private void insertAndWait(int from, int to) {
     for (int id = from; id < to; id++) {

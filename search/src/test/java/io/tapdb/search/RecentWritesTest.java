@@ -4,7 +4,6 @@ package io.tapdb.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.IndexingRules;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +79,7 @@ class RecentWritesTest {
   void aRecordOnTheHeapIsFoundLikeOneInTheFiles() {
     // each record is a segment of its own if those that need a real one come first
     List<Integer> order = List.of(3, 4, 5, 0, 1, 2, 6, 7);
-    SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
+    SearchedEngine engine = new SearchedEngine();
     engine.create("default", DEFINITION);
     engine.settle();
     for (int next : order) {

@@ -12,7 +12,6 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.session.SessionId;
 import io.tapdb.engine.write.Transaction;
 import io.tapdb.testkit.Mutant;
@@ -31,13 +30,14 @@ import org.junit.jupiter.api.Test;
 class SearchEqualsScanTest {
   private static final int STEPS = 200;
   private static final int DOCUMENTS = 30;
+  private static final String INDEX = "io.tapdb.engine.searchindex.";
 
   @Test
   @Tag("full")
   void everySearchEqualsAScan() {
     long compared = 0;
     for (long seed = 1; seed <= Long.getLong("seeds", 4); seed++) {
-      compared += new Run(seed, IndexingRules.SOUND).run();
+      compared += new Run(seed).run();
     }
     assertThat(compared).isGreaterThan(Long.getLong("seeds", 4) * STEPS / 2);
   }
@@ -46,61 +46,44 @@ class SearchEqualsScanTest {
   @Tag("full")
   void showingLaterVersionsToAnEarlierSnapshotIsFound() {
     assertFound(
-        new IndexingRules() {
-          @Override
-          public boolean masksLaterVersions() {
-            return false;
-          }
-        });
+        Mutant.of(INDEX + "Overlay", "upTo = Math.max(watermarks.newest(), at)", "upTo = at")
+            // the overlay's own check would stop it first
+            .and(INDEX + "Overlay", "!Invariant.THOROUGH || from == null", "true"));
   }
 
   @Test
   @Tag("full")
   void indexingWhatIsRolledBackLaterIsFound() {
     assertFound(
-        new IndexingRules() {
-          @Override
-          public boolean waitsForStable() {
-            return false;
-          }
-        });
+        Mutant.of(INDEX + "Shared", "store.maintenance().stable().timestamp()", "published"));
   }
 
   @Test
   @Tag("full")
-  void anOverlayThatOmitsChangesIsStoppedAtItsCause() throws ClassNotFoundException {
-    Mutant faulty = mutant("Overlay", "handle.totals().changed() <= same", "same > 0");
+  void anOverlayThatOmitsChangesIsStoppedAtItsCause() {
+    Mutant faulty = Mutant.of(INDEX + "Overlay", "handle.totals().changed() <= same", "same > 0");
 
-    assertThatThrownBy(() -> faulty.run(SoundRuns.class))
+    assertThatThrownBy(() -> faulty.run(() -> runSeeds(4)))
         .hasMessageContaining("a search overlay covers every change that its index lacks")
         .hasStackTraceContaining("Overlay.at");
   }
 
   @Test
   @Tag("full")
-  void indexingFromTheNewestSnapshotIsStoppedAtItsCause() throws ClassNotFoundException {
-    Mutant faulty = mutant("IndexFeed", "openNear(at)", "open()");
+  void indexingFromTheNewestSnapshotIsStoppedAtItsCause() {
+    Mutant faulty = Mutant.of(INDEX + "IndexFeed", "openNear(at)", "open()");
 
-    assertThatThrownBy(() -> faulty.run(SoundRuns.class))
+    assertThatThrownBy(() -> faulty.run(() -> runSeeds(4)))
         .hasMessageContaining("only stable data enter the files of a search index")
         .hasStackTraceContaining("IndexFeed.round");
   }
 
-  private static Mutant mutant(String name, String sound, String faulty)
-      throws ClassNotFoundException {
-    return Mutant.of(Class.forName("io.tapdb.engine.searchindex." + name), sound, faulty);
+  private static void runSeeds(int count) {
+    LongStream.rangeClosed(1, count).forEach(seed -> new Run(seed).run());
   }
 
-  static final class SoundRuns implements Runnable {
-    @Override
-    public void run() {
-      LongStream.rangeClosed(1, 4).forEach(seed -> new Run(seed, IndexingRules.SOUND).run());
-    }
-  }
-
-  private static void assertFound(IndexingRules rules) {
-    assertThatThrownBy(
-            () -> LongStream.rangeClosed(1, 50).forEach(seed -> new Run(seed, rules).run()))
+  private static void assertFound(Mutant faulty) {
+    assertThatThrownBy(() -> faulty.run(() -> runSeeds(50)))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("hits of");
   }
@@ -117,10 +100,10 @@ class SearchEqualsScanTest {
     private long transactions;
     private long compared;
 
-    Run(long seed, IndexingRules rules) {
+    Run(long seed) {
       this.seed = seed;
       this.random = new SplittableRandom(seed);
-      this.engine = new SearchedEngine(rules);
+      this.engine = new SearchedEngine();
       this.test = engine.test;
     }
 

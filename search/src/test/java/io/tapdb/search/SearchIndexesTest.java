@@ -13,7 +13,6 @@ import io.tapdb.engine.link.LinkId;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.searchindex.IndexGap;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchEvents;
 import io.tapdb.engine.searchindex.SearchSummary;
 import io.tapdb.engine.searchindex.VersionStatus;
@@ -42,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SearchIndexesTest {
   private static final int MANY = 5 * SearchedEngine.OVERLAY_RECORDS;
 
-  private final SearchedEngine engine = new SearchedEngine(IndexingRules.SOUND);
+  private final SearchedEngine engine = new SearchedEngine();
   private final TestEngine test = engine.test;
 
   private void insert(int from, int count) {
@@ -150,7 +149,7 @@ class SearchIndexesTest {
     engine.create("default", SearchedEngine.TEXT);
     OpTime defined = test.engine().published();
     insert(2, 2);
-    SearchedEngine follower = new SearchedEngine(IndexingRules.SOUND);
+    SearchedEngine follower = new SearchedEngine();
     follower.test.follow();
     follower.test.crash(0);
     follower.test.applyAll(test.log);

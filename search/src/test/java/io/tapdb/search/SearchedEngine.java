@@ -13,7 +13,6 @@ import io.tapdb.engine.define.SearchIndexChanges;
 import io.tapdb.engine.request.AggregateRequest;
 import io.tapdb.engine.request.QueryCursor;
 import io.tapdb.engine.request.ReadAt;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchCounts;
 import io.tapdb.engine.searchindex.SearchEvents;
 import io.tapdb.engine.searchindex.SearchIndexes;
@@ -45,25 +44,24 @@ final class SearchedEngine {
   private int ids;
 
   /** An engine that needs a flush now and then, with files on the heap. */
-  SearchedEngine(IndexingRules rules) {
+  SearchedEngine() {
     this.test = new TestEngine();
-    start(rules, directories, OVERLAY_RECORDS);
+    start(directories, OVERLAY_RECORDS);
   }
 
   /** An engine with room for the versions and changes of some hundred writes, and these files. */
-  SearchedEngine(IndexingRules rules, Directories files) {
+  SearchedEngine(Directories files) {
     this.test =
         new TestEngine(
             new StoreSettings(1 << 24, 1 << 26, 1 << 27, 0, 0), (Executor) Runnable::run);
-    start(rules, files, 4 * OVERLAY_RECORDS);
+    start(files, 4 * OVERLAY_RECORDS);
   }
 
-  private void start(IndexingRules rules, Directories files, int overlayRecords) {
+  private void start(Directories files, int overlayRecords) {
     test.search =
         new SearchIndexes.Setup(
             new LuceneFiles(files, 64 << 20),
-            new SearchSettings(
-                overlayRecords, 1 << 20, 4 << 20, 1, REFRESH_MILLIS, 2000, 10, rules),
+            new SearchSettings(overlayRecords, 1 << 20, 4 << 20, 1, REFRESH_MILLIS, 2000, 10),
             (kind, collection, index, detail) -> events.add(kind),
             counts);
     test.restart();

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.testkit;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
 import java.io.OutputStream;
+import java.io.Serializable;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +36,9 @@ import javax.tools.ToolProvider;
  * test's own classes: compare its message and stack trace.
  */
 public final class Mutant extends ClassLoader {
+  /** A lambda whose captured values are serializable: it is copied to the faulty code. */
+  public interface Scenario extends Runnable, Serializable {}
+
   private final Map<Path, String> sources = new HashMap<>();
   private final Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
 
@@ -47,22 +56,47 @@ public final class Mutant extends ClassLoader {
     return new Mutant().and(type, sound, faulty);
   }
 
+  /** The same for a class that the test cannot see, by its full name. */
+  public static Mutant of(String type, String sound, String faulty) {
+    return new Mutant().and(type, sound, faulty);
+  }
+
   /** Replaces one more piece of source, for a fault that needs several. */
   public Mutant and(Class<?> type, String sound, String faulty) {
-    String module = type.getName().split("\\.")[2];
+    return and(type.getName(), sound, faulty);
+  }
+
+  /** The same by the full name of the class. */
+  public Mutant and(String type, String sound, String faulty) {
+    String module = type.split("\\.")[2];
     Path file =
         Path.of(System.getProperty("tapdb.root"), module, "src/main/java")
-            .resolve(type.getName().replace('.', '/') + ".java");
+            .resolve(type.replace('.', '/') + ".java");
     try {
       String source = sources.getOrDefault(file, Files.readString(file));
       if (!source.contains(sound) || source.indexOf(sound) != source.lastIndexOf(sound)) {
         throw new IllegalArgumentException(file + " must contain exactly once: " + sound);
       }
       sources.put(file, source.replace(sound, faulty));
-      compile(file.toUri(), sources.get(file));
+      compile();
       return this;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** Runs a lambda on the faulty code, where it may also catch and assert what it expects. */
+  public void run(Scenario scenario) {
+    try {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+        out.writeObject(scenario);
+      }
+      try (ObjectInputStream copy = new Copying(bytes.toByteArray())) {
+        ((Runnable) copy.readObject()).run();
+      }
+    } catch (IOException | ClassNotFoundException failed) {
+      throw new IllegalArgumentException("cannot copy the scenario", failed);
     }
   }
 
@@ -91,19 +125,23 @@ public final class Mutant extends ClassLoader {
     }
   }
 
-  private void compile(URI file, String text) throws IOException {
-    JavaFileObject source =
-        new SimpleJavaFileObject(file, JavaFileObject.Kind.SOURCE) {
-          @Override
-          public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-          }
-        };
+  /** Compiles the changed classes together, so that one can use what was planted in another. */
+  private void compile() throws IOException {
+    List<JavaFileObject> changed = new ArrayList<>();
+    sources.forEach(
+        (file, text) ->
+            changed.add(
+                new SimpleJavaFileObject(file.toUri(), JavaFileObject.Kind.SOURCE) {
+                  @Override
+                  public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                    return text;
+                  }
+                }));
     JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
     StringWriter messages = new StringWriter();
     List<String> options = List.of("-proc:none", "-g");
     try (JavaFileManager files = new InMemory(javac.getStandardFileManager(null, null, null))) {
-      if (!javac.getTask(messages, files, null, options, null, List.of(source)).call()) {
+      if (!javac.getTask(messages, files, null, options, null, changed).call()) {
         throw new IllegalArgumentException("the planted fault does not compile: " + messages);
       }
     }
@@ -131,6 +169,18 @@ public final class Mutant extends ClassLoader {
       return file.readAllBytes();
     } catch (IOException failed) {
       throw new ClassNotFoundException(name, failed);
+    }
+  }
+
+  /** Reads objects as instances of this loader's classes. */
+  private final class Copying extends ObjectInputStream {
+    Copying(byte[] bytes) throws IOException {
+      super(new ByteArrayInputStream(bytes));
+    }
+
+    @Override
+    protected Class<?> resolveClass(ObjectStreamClass type) throws ClassNotFoundException {
+      return Class.forName(type.getName(), false, Mutant.this);
     }
   }
 

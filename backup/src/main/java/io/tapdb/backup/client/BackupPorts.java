@@ -15,9 +15,4 @@ import java.util.concurrent.Executor;
  * @param workers have the timer, and list the oplog while the loop goes on storing it
  */
 public record BackupPorts(
-    Peers peers,
-    Executor loop,
-    Workers workers,
-    NodeClock clock,
-    BackupDirectory directory,
-    BackupRules rules) {}
+    Peers peers, Executor loop, Workers workers, NodeClock clock, BackupDirectory directory) {}

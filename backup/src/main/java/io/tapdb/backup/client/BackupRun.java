@@ -116,6 +116,7 @@ public final class BackupRun {
   private KeepRule keep = KeepRule.of(0);
   private TakenBy taker = TakenBy.COMMAND;
   private boolean fullSpeed;
+  private boolean takesSearchFiles = true;
   private boolean published;
 
   /** Tells the source what the directory can restore; null until that is known. */
@@ -128,7 +129,6 @@ public final class BackupRun {
   private BackupRequests.Opened opened;
   private String name;
   private FileFetch fetch;
-  private BackupManifest.End firstEnd;
   private OpTime earliest = OpTime.NULL;
 
   /** When the first attempt since the last progress failed; null if none has. */
@@ -176,6 +176,12 @@ public final class BackupRun {
     return this;
   }
 
+  /** Sets whether the files of search indexes are fetched; else a restored node builds them. */
+  public BackupRun withSearchFiles(boolean wanted) {
+    takesSearchFiles = wanted;
+    return this;
+  }
+
   /** Has further attempts pass over members that have not reached that entry; on the loop. */
   void notBefore(OpTime entry) {
     earliest = LogBatch.isLater(entry, earliest) ? entry : earliest;
@@ -215,7 +221,7 @@ public final class BackupRun {
 
   private void opened(Doc reply) throws IOException {
     opened = BackupRequests.Opened.read(reply);
-    if (!ports.rules().takesSearchFiles()) {
+    if (!takesSearchFiles) {
       opened =
           new BackupRequests.Opened(
               opened.id(), opened.description().withoutSearchFiles(any -> true));
@@ -241,15 +247,8 @@ public final class BackupRun {
   }
 
   private void fetch(BackupManifest wanted, BackupManifest previous) throws IOException {
-    firstEnd = firstEnd == null ? wanted.end() : firstEnd;
-    if (!ports.rules().takesEndAgain()) {
-      opened = new BackupRequests.Opened(opened.id(), wanted.withEnd(firstEnd));
-    }
     name = ports.directory().nameFor(wanted.end().millis());
     ports.directory().begin(name);
-    if (!ports.rules().describesLast()) {
-      ports.directory().publish(wanted.completed(name, taker, wanted.files(), partial));
-    }
     attempts++;
     done = 0;
     shared = 0;

@@ -53,6 +53,7 @@ final class BaseBackupScheduler {
   private BackupRun run;
   private boolean wantsBackup;
   private boolean stopped;
+  private boolean takesSearchFiles = true;
 
   /** Whether the backup in progress only shortens a restore. */
   private boolean dispensable;
@@ -167,6 +168,10 @@ final class BaseBackupScheduler {
     }
   }
 
+  void withSearchFiles(boolean wanted) {
+    takesSearchFiles = wanted;
+  }
+
   /** Begins a backup; if one is already copying its files, another follows it. */
   void take() {
     if (stopped) {
@@ -175,7 +180,7 @@ final class BaseBackupScheduler {
     wantsBackup = true;
     if (run == null) {
       run = new BackupRun(ports, address, Doc.EMPTY, new RunListener()).ofFollower(limits.keep());
-      run.start();
+      run.withSearchFiles(takesSearchFiles).start();
     }
     run.notBefore(owner.earliestEnd());
   }

@@ -95,7 +95,6 @@ final class FileFetch implements Closeable {
   private final BackupDirectory directory;
   private final BackupDisk disk;
   private final NodeClock clock;
-  private final BackupRules rules;
   private final SourceCalls calls;
   private final HostPort source;
   private final BackupRequests.Opened opened;
@@ -131,7 +130,6 @@ final class FileFetch implements Closeable {
     this.directory = ports.directory();
     this.disk = directory.disk();
     this.clock = ports.clock();
-    this.rules = ports.rules();
     this.checks = new FileChecks(ports.loop(), () -> calls.run(this::verified));
     this.calls = calls;
     this.source = source;
@@ -170,7 +168,7 @@ final class FileFetch implements Closeable {
         (similar != null && similar.startsWith(file.prefix()) ? toCompare : toFetch).add(file);
       }
     }
-    if (wanted.end().entry().isAfter(wanted.baseAt()) && rules.beginsWithBase()) {
+    if (wanted.end().entry().isAfter(wanted.baseAt())) {
       writing = new StoringFile(disk.draft());
       fetchLog(wanted.baseAt());
     } else {
@@ -184,7 +182,7 @@ final class FileFetch implements Closeable {
 
   /** The checksums in a table file cover all of it; other files need that in their name too. */
   private void found(StoredFile file) throws IOException {
-    if (!rules.verifiesFiles() || sound.contains(file)) {
+    if (sound.contains(file)) {
       share(file);
     } else if (file.isImmutable()) {
       checks.add(disk.verify(file, false), failure -> sharedWasVerified(file, failure));
@@ -352,9 +350,7 @@ final class FileFetch implements Closeable {
     writing.write(content.array(), content.arrayOffset() + content.position(), chunk.bytes);
     if (chunk.isLast()) {
       StoredFile file = finish(chunk.file.part(), chunk.file.name());
-      if (rules.verifiesFiles()) {
-        checks.add(disk.verify(file, false), failure -> fetchedWasVerified(file, failure));
-      }
+      checks.add(disk.verify(file, false), failure -> fetchedWasVerified(file, failure));
     }
     listener.moved(chunk.bytes, chunk.bytes);
   }

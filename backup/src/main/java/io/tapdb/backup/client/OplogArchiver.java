@@ -141,6 +141,12 @@ public final class OplogArchiver {
     this.watch = new SpanWatch(ports, limits, backups, listener, new WatchOwner());
   }
 
+  /** Sets whether its backups have the files of search indexes; before it begins. */
+  public OplogArchiver withSearchFiles(boolean wanted) {
+    backups.withSearchFiles(wanted);
+    return this;
+  }
+
   /** Begins; on any thread. */
   public void start() {
     ports.loop().execute(() -> newCalls().run(this::begin));

@@ -133,11 +133,6 @@ public record BackupManifest(
     return new BackupManifest(name, takenBy, source, end, content, parts, kept, lacking, details);
   }
 
-  public BackupManifest withEnd(End other) {
-    return new BackupManifest(
-        name, takenBy, source, other, content, parts, files, omitted, details);
-  }
-
   /** All but the name and the details, as a document. */
   public Doc fields() {
     DocWriter all = new DocWriter().put("takenBy", takenBy.value()).open("source");

@@ -203,7 +203,7 @@ final class ModelSource {
     private boolean killed;
 
     BackupPorts ports(BackupDisk disk) {
-      return new BackupPorts(this, this, this, this, new BackupDirectory(disk), BackupRules.SOUND);
+      return new BackupPorts(this, this, this, this, new BackupDirectory(disk));
     }
 
     @Override

@@ -47,61 +47,61 @@ public final class CommitTransactionCommand extends Command {
   @Override
   public void run(Invocation invocation) {
     Arguments.strict(invocation.command(), Set.of("recoveryToken"));
-    WriteConcern concern = acknowledgement.concern(invocation);
-    OpTime before = data.engine().published();
-    invocation
-        .requireTransactionUse()
-        .commit(
-            invocation.work(),
-            invocation.isMemoryOnly(),
-            new TransactionUse.Commit() {
-              @Override
-              public void committed(OpTime at) {
-                invocation.noteWritten();
-                if (at.isAfter(before)) {
-                  acknowledgement.after(invocation, concern, at, invocation::replyOk);
-                } else {
-                  acknowledgement.afterRead(invocation, concern, at, invocation::replyOk);
-                }
-              }
-
-              @Override
-              public void unknown(TapdbException why, boolean isCertain) {
-                if (isCertain || !data.engine().transactions().rules().provesLeadership()) {
-                  invocation.fail(why);
-                } else {
-                  proveLeadership(invocation, concern, why);
-                }
-              }
-
-              @Override
-              public void failed(RuntimeException failure) {
-                invocation.fail(failure);
-              }
-            });
+    Reply reply = new Reply(invocation);
+    invocation.requireTransactionUse().commit(invocation.work(), invocation.isMemoryOnly(), reply);
   }
 
-  /**
-   * A former primary that does not know yet that it has been replaced would also miss what the
-   * present one has committed, and the client would run the transaction a second time.
-   */
-  private void proveLeadership(
-      Invocation invocation, WriteConcern concern, TapdbException unknown) {
-    new LeadershipProof(data, waiters, invocation.operation())
-        .verify(
-            concern.timeoutMillis(),
-            refuted -> invocation.fail(refuted == null ? unknown : labelled(refuted)));
+  /** Answers one request, by the outcome of its commit. */
+  private final class Reply implements TransactionUse.Commit {
+    private final Invocation invocation;
+    private final WriteConcern concern;
+    private final OpTime newestBeforeRequest;
+
+    Reply(Invocation invocation) {
+      this.invocation = invocation;
+      this.concern = acknowledgement.concern(invocation);
+      this.newestBeforeRequest = data.engine().published();
+    }
+
+    @Override
+    public void committed(OpTime at) {
+      invocation.noteWritten();
+      if (at.isAfter(newestBeforeRequest)) {
+        acknowledgement.after(invocation, concern, at, invocation::replyOk);
+      } else {
+        // the transaction has only read, or an earlier request has committed it
+        acknowledgement.afterRead(invocation, concern, at, invocation::replyOk);
+      }
+    }
+
+    /**
+     * The error makes the client run the transaction a second time. So this node first proves that
+     * it is still the primary: one that has been replaced misses what its successor has committed.
+     */
+    @Override
+    public void unknown(TapdbException noSuchTransaction) {
+      new LeadershipProof(data, waiters, invocation.operation())
+          .verify(
+              concern.timeoutMillis(),
+              unproven ->
+                  invocation.fail(unproven == null ? noSuchTransaction : labelled(unproven)));
+    }
+
+    @Override
+    public void failed(RuntimeException failure) {
+      invocation.fail(failure);
+    }
   }
 
   /** After a timeout drivers send the commit again only if the error says so. */
-  private static TapdbException labelled(TapdbException refuted) {
-    if (refuted.code() != ErrorCode.WRITE_CONCERN_FAILED) {
-      return refuted;
+  private static TapdbException labelled(TapdbException unproven) {
+    if (unproven.code() != ErrorCode.WRITE_CONCERN_FAILED) {
+      return unproven;
     }
     return new TapdbException(
-        refuted.code(),
+        unproven.code(),
         "whether the transaction was committed is not known until a majority answers: "
-            + refuted.getMessage(),
+            + unproven.getMessage(),
         new DocWriter()
             .openArray("errorLabels")
             .add("UnknownTransactionCommitResult")

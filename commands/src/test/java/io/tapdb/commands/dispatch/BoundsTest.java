@@ -36,6 +36,7 @@ class BoundsTest {
         0,
         200_000,
         usual.replyBytes(),
+        usual.roundDocuments(),
         usual.connections(),
         usual.connectionCalls(),
         usual.connectionRequests(),

@@ -27,7 +27,6 @@ final class CoreState {
   /** How long a member is passed over after a full disk, which may fill again at the next flush. */
   private static final long HOLD_DOWN_MILLIS = 600_000;
 
-  final VotingRule voting;
   final RandomGenerator random;
   final String setName;
   final TermState election;
@@ -50,16 +49,15 @@ final class CoreState {
   private long frozenUntil;
   private boolean leaving;
 
-  CoreState(CoreSettings settings, VotingRule voting, RandomGenerator random, StartFacts facts) {
+  CoreState(CoreSettings settings, RandomGenerator random, StartFacts facts) {
     this.settings = settings;
-    this.voting = voting;
     this.random = random;
     setName = facts.setName();
     log = facts.log();
     dataState = facts.dataState();
     mayLackAcknowledged = facts.mayLackAcknowledged();
     long term = Math.max(0, Math.max(facts.lastVote().term(), lastWritten().term()));
-    election = new TermState(term, facts.lastVote(), voting.stopsSecondVote());
+    election = new TermState(term, facts.lastVote());
   }
 
   /** Advances the clock, which never goes back. */

@@ -38,9 +38,8 @@ public final class ElectionCore {
   private MemberState reportedState = MemberState.STARTUP;
   private int reportedPrimary = -1;
 
-  public ElectionCore(
-      CoreSettings settings, VotingRule voting, RandomGenerator random, StartFacts facts) {
-    core = new CoreState(settings, voting, random, facts);
+  public ElectionCore(CoreSettings settings, RandomGenerator random, StartFacts facts) {
+    core = new CoreState(settings, random, facts);
     ElectionTiming timing = ElectionTiming.of(core);
     timer = timing.timer();
     evidence = timing.evidence();

@@ -3,6 +3,7 @@ package io.tapdb.election.core;
 
 import io.tapdb.election.VoteAnswer;
 import io.tapdb.election.VoteRecord;
+import io.tapdb.election.VoteRules;
 import io.tapdb.election.message.MemberState;
 import java.util.OptionalInt;
 
@@ -125,7 +126,7 @@ final class RoleTransitions {
   private void startRealElection() {
     core.election.enterTerm(core.election.term() + 1);
     candidacy.awaitOwnVote(VoteRecord.NONE);
-    VoteAnswer own = core.voting.answer(core.voter(OptionalInt.empty()), candidacy.request());
+    VoteAnswer own = VoteRules.answer(core.voter(OptionalInt.empty()), candidacy.request());
     switch (own) {
       case VoteAnswer.Granted granted -> {
         VoteRecord record = granted.toRecord().orElseThrow();

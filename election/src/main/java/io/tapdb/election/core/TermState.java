@@ -22,7 +22,6 @@ final class TermState {
   private static final Invariant PRIMARY_IN_TERM =
       new Invariant("the known primary is a member that leads in the current term");
 
-  private final boolean oneVote;
   private long term;
   private VoteRecord lastVote;
   private int primaryId = NOBODY;
@@ -30,19 +29,13 @@ final class TermState {
   private long primarySince;
   private long timeoutStart;
 
-  /**
-   * The state of a member that knows no primary yet.
-   *
-   * @param oneVote whether a second vote in a term is stopped here, see {@link
-   *     VotingRule#stopsSecondVote}
-   */
-  TermState(long term, VoteRecord lastVote, boolean oneVote) {
+  /** The state of a member that knows no primary yet. */
+  TermState(long term, VoteRecord lastVote) {
     if (term < 0 || term < lastVote.term()) {
       throw TERM_RISES.violated("term %d after %s", term, lastVote);
     }
     this.term = term;
     this.lastVote = lastVote;
-    this.oneVote = oneVote;
   }
 
   /** The highest term this member has seen. */
@@ -90,7 +83,7 @@ final class TermState {
     if (vote.term() != term) {
       throw VOTE_IN_TERM.violated("%s during term %d", vote, term);
     }
-    if (oneVote && vote.term() <= lastVote.term()) {
+    if (vote.term() <= lastVote.term()) {
       throw ONE_VOTE.violated("%s after %s", vote, lastVote);
     }
     lastVote = vote;

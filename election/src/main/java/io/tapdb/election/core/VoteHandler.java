@@ -4,6 +4,7 @@ package io.tapdb.election.core;
 import io.tapdb.election.VoteAnswer;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.election.VoteRequest;
+import io.tapdb.election.VoteRules;
 import io.tapdb.election.message.VoteMessage;
 import io.tapdb.election.message.VoteReply;
 import java.util.ArrayDeque;
@@ -64,7 +65,7 @@ final class VoteHandler {
    * its own election timeout has expired.
    */
   private void requestedWithEvidence(long token, VoteMessage question) {
-    VoteAnswer likely = core.voting.answer(core.voter(OptionalInt.empty()), question.request());
+    VoteAnswer likely = VoteRules.answer(core.voter(OptionalInt.empty()), question.request());
     int leader = core.election.leaderId();
     if (likely instanceof VoteAnswer.Refused) {
       answer(token, question);
@@ -138,7 +139,7 @@ final class VoteHandler {
 
   private void answer(long token, VoteMessage question) {
     VoteRequest request = question.request();
-    VoteAnswer answer = core.voting.answer(core.voter(core.healthyPrimary()), request);
+    VoteAnswer answer = VoteRules.answer(core.voter(core.healthyPrimary()), request);
     switch (answer) {
       case VoteAnswer.Refused refused -> {
         // the terms of another set are unrelated

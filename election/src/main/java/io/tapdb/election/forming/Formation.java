@@ -25,12 +25,24 @@ public final class Formation {
   }
 
   /** The move of the node with that report, after its last two surveys. */
-  public static Move next(NodeReport own, Survey earlier, Survey later, FoundingRule rule) {
-    Move move = new Formation(own, later).decide(rule.allows(earlier, later));
+  public static Move next(NodeReport own, Survey earlier, Survey later) {
+    Move move = new Formation(own, later).decide(rulesOutASet(earlier, later));
     // one mistake must not hide another, such as a node with the wrong key
     return move instanceof Move.Stuck stuck && !later.silent().isEmpty()
         ? new Move.Stuck(stuck.cause() + "; also " + later.silence())
         : move;
+  }
+
+  /**
+   * Whether it is certain that no set exists, after two surveys of which one ended before the other
+   * began. Every listed node is free, since any that is silent may be the last one with the data.
+   * Answers are given at different times, so the same processes must give them twice. A process
+   * never loses a configuration; hence at a moment between the two surveys none had one.
+   */
+  private static boolean rulesOutASet(Survey earlier, Survey later) {
+    return later.silent().isEmpty()
+        && later.hosts(report -> report.stage() != NodeReport.Stage.FREE).isEmpty()
+        && later.equals(earlier);
   }
 
   private Move decide(boolean mayFound) {

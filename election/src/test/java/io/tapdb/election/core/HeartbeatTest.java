@@ -304,8 +304,7 @@ class HeartbeatTest {
   void aMemberWithoutConfigurationAnswersAsOne() {
     StartFacts facts =
         new StartFacts("rs", VoteRecord.NONE, LogPositions.NONE, MemberState.STARTUP2);
-    ElectionCore core =
-        new ElectionCore(CoreSettings.DEFAULT, VotingRule.RULES, Seeds.random(1), facts);
+    ElectionCore core = new ElectionCore(CoreSettings.DEFAULT, Seeds.random(1), facts);
     assertThat(core.nextWakeUp()).isEqualTo(Long.MAX_VALUE);
     HeartbeatRequest request = new HeartbeatRequest("rs", new ConfigVersion(1, 0), 3, 0, "a:1", 0);
     var effects = core.on(new Event.HeartbeatAsked(5, request), 10);

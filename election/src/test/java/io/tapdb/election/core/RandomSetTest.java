@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.election.VoteRecord;
 import io.tapdb.election.VoteRules;
-import io.tapdb.election.Voter;
 import io.tapdb.election.config.Configs;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.Mutant;
 import io.tapdb.testkit.Seeds;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -22,19 +22,6 @@ class RandomSetTest {
   private static final int SEEDS = 120;
   private static final int FAULTS = 40;
   private static final int TIMEOUT = 2000;
-
-  /** Votes as if it had never voted. */
-  private static final VotingRule TWICE =
-      (voter, request) ->
-          VoteRules.answer(
-              new Voter(
-                  voter.config(),
-                  voter.arbiter(),
-                  voter.term(),
-                  VoteRecord.NONE,
-                  voter.lastWritten(),
-                  voter.healthyPrimary()),
-              request);
 
   private static SetConfig config(RandomGenerator random) {
     MemberOptions[] duties = new MemberOptions[random.nextInt(2, 6)];
@@ -156,22 +143,25 @@ class RandomSetTest {
     Seeds.assertCovered(terms[0], 3 * SEEDS);
   }
 
+  /** The member's own check is broken too, so that those of the set have to find it. */
   @Test
+  @Tag("full")
   void aMemberThatVotesTwiceIsFoundOut() {
-    assertThatThrownBy(
-            () ->
-                Seeds.forEach(
-                    50,
-                    random -> {
-                      VirtualSet set = set(random);
-                      set.nodes.forEach(node -> node.voting = TWICE);
-                      set.nodes.forEach(VirtualNode::start);
-                      for (int i = 0; i < FAULTS; i++) {
-                        trouble(set, random);
-                        set.run(random.nextInt(1500));
-                      }
-                    }))
+    Mutant twice =
+        Mutant.of(VoteRules.class, "last.term() == request.term()", "false")
+            .and(TermState.class, "vote.term() <= lastVote.term()", "false");
+
+    assertThatThrownBy(() -> twice.run(() -> Seeds.forEach(50, RandomSetTest::runWithTrouble)))
         .hasMessageContaining("votes twice");
+  }
+
+  private static void runWithTrouble(RandomGenerator random) {
+    VirtualSet set = set(random);
+    set.nodes.forEach(VirtualNode::start);
+    for (int i = 0; i < FAULTS; i++) {
+      trouble(set, random);
+      set.run(random.nextInt(1500));
+    }
   }
 
   @Test

@@ -38,7 +38,7 @@ final class SingleCore {
 
   SingleCore(SetConfig config, int self, StartFacts facts) {
     this.config = config;
-    core = new ElectionCore(CoreSettings.DEFAULT, VotingRule.RULES, Seeds.random(1), facts);
+    core = new ElectionCore(CoreSettings.DEFAULT, Seeds.random(1), facts);
     on(new Event.ConfigInstalled(config, self));
   }
 

@@ -61,7 +61,7 @@ class TermStateTest {
   }
 
   private static void walk(RandomGenerator random) {
-    TermState state = new TermState(random.nextInt(3), VoteRecord.NONE, true);
+    TermState state = new TermState(random.nextInt(3), VoteRecord.NONE);
     Set<Long> votedIn = new HashSet<>();
     for (int now = 1; now <= STEPS; now++) {
       Snapshot before = Snapshot.of(state);
@@ -88,7 +88,7 @@ class TermStateTest {
 
   @Test
   void aPrimaryThatIsDownIsStillTheLeaderOfItsTerm() {
-    TermState state = new TermState(3, new VoteRecord(3, 1), true);
+    TermState state = new TermState(3, new VoteRecord(3, 1));
     assertThat(state.primarySeen(3, 1, 10)).isTrue();
     assertThat(state.primarySeen(3, 1, 20)).isFalse();
     assertThat(state.primarySince()).isEqualTo(10);
@@ -102,13 +102,11 @@ class TermStateTest {
   }
 
   @Test
-  void aSecondVoteIsStoppedUnlessABrokenRuleIsPlanted() {
-    assertThat(VotingRule.RULES.stopsSecondVote()).isTrue();
-    VotingRule planted = (voter, request) -> VotingRule.RULES.answer(voter, request);
-    assertThat(planted.stopsSecondVote()).isFalse();
-    VoteRecord second = new VoteRecord(3, 2);
-    TermState unguarded = new TermState(3, new VoteRecord(3, 1), false);
-    unguarded.recordVote(second);
-    assertThat(unguarded.lastVote()).isEqualTo(second);
+  void aSecondVoteIsStopped() {
+    TermState state = new TermState(3, new VoteRecord(3, 1));
+
+    assertThatThrownBy(() -> state.recordVote(new VoteRecord(3, 2)))
+        .isInstanceOf(InvariantViolation.class)
+        .hasMessageContaining("a member votes once in a term");
   }
 }

@@ -33,7 +33,6 @@ final class VirtualNode {
   private long ticked;
   private int source = -1;
   MemberState dataState = MemberState.SECONDARY;
-  VotingRule voting = VotingRule.RULES;
   CoreSettings settings = CoreSettings.DEFAULT;
 
   VirtualNode(VirtualSet set, int id) {
@@ -48,8 +47,7 @@ final class VirtualNode {
     source = -1;
     StartFacts facts = new StartFacts("rs", disk, positions(), dataState);
     core =
-        new ElectionCore(
-            settings, voting, Seeds.random(set.seed * 1000 + id * 10L + incarnation), facts);
+        new ElectionCore(settings, Seeds.random(set.seed * 1000 + id * 10L + incarnation), facts);
     wakeAt = Long.MAX_VALUE;
     if (config != null) {
       install(config);

@@ -62,9 +62,7 @@ class FormationTest {
     List<HostPort> founders =
         survey(later)
             .hosts(
-                own ->
-                    Formation.next(own, survey(earlier), survey(later), FoundingRule.SOUND)
-                        instanceof Move.Found);
+                own -> Formation.next(own, survey(earlier), survey(later)) instanceof Move.Found);
 
     assertThat(founders.stream().map(HostPort::host).collect(Collectors.joining()))
         .isEqualTo(founder);

@@ -33,7 +33,7 @@ public record FollowOrigin(LinkTarget target, OriginBatch batch, boolean skip, S
    * @param context has the validators and the clock
    * @param maxBytesAtOnce the size of the largest entry that the log takes
    */
-  public record Setting(WriteContext context, long maxBytesAtOnce, LinkRules rules) {}
+  public record Setting(WriteContext context, long maxBytesAtOnce) {}
 
   @Override
   public Planned<TaskOutcome> plan(ReadView view) {
@@ -69,9 +69,6 @@ public record FollowOrigin(LinkTarget target, OriginBatch batch, boolean skip, S
     }
     if (!isSameOrigin(view, row)) {
       return TaskOutcome.Status.GAP;
-    }
-    if (!setting.rules().reliesOnRow()) {
-      return null;
     }
     return switch (Continuation.of(row, batch)) {
       case COVERED -> TaskOutcome.Status.DONE;

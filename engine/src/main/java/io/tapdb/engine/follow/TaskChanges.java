@@ -70,9 +70,7 @@ final class TaskChanges {
         switch (change.op()) {
           case INSERT, PUT, REPLACE, DIFF -> true;
           case DELETE -> link.kind() != LinkKind.SOURCE;
-          case EXPIRE ->
-              link.kind().isExactCopy()
-                  || (link.kind() == LinkKind.MIRROR && !setting.rules().keepsExpired());
+          case EXPIRE -> link.kind().isExactCopy();
           case DEFINE -> link.kind() == LinkKind.CLUSTER;
         };
     if (!ofItsKind || change.op() == OriginChange.Op.DEFINE) {

@@ -67,7 +67,7 @@ final class TaskPlan {
   /** Returns whether it has come to the end of the entries. */
   private boolean takeEntries(OriginBatch batch) {
     for (OriginEntry entry : batch.entries()) {
-      if (row.position().covers(entry.at()) && setting.rules().reliesOnRow()) {
+      if (row.position().covers(entry.at())) {
         continue;
       }
       if (changes.concerns(entry)) {
@@ -187,8 +187,7 @@ final class TaskPlan {
     if (skip) {
       after = after.withSkipped(changes.failures());
     }
-    LinkRules rules = setting.rules();
-    plan.advance(LinkMark.between(stored, after), rules.logsTogether(), rules.reliesOnRow());
+    plan.advance(LinkMark.between(stored, after));
     return new WriteTask.Planned<>(
         plan.build(),
         new TaskOutcome(status, after, tally.type(), tally.namespace(), tally.operations(), null));

@@ -143,7 +143,7 @@ final class Overlay {
    * It reads the change rows even where the totals of the collection say that there are none.
    */
   private void checkCovers(State from, List<Long> replaced, long at) {
-    if (!Invariant.THOROUGH || from == null || !settings.rules().masksLaterVersions()) {
+    if (!Invariant.THOROUGH || from == null) {
       return;
     }
     Watermarks watermarks = from.watermarks();
@@ -186,7 +186,8 @@ final class Overlay {
   }
 
   private List<Long> differing(Watermarks watermarks, long at, boolean bounded) {
-    long upTo = settings.rules().masksLaterVersions() ? Math.max(watermarks.newest(), at) : at;
+    // also the records that the files have in a later version than the snapshot
+    long upTo = Math.max(watermarks.newest(), at);
     int enough = bounded ? settings.overlayRecords() : settings.mostRecords();
     ChangeRows changes = handle.changes(Math.min(watermarks.complete(), at), upTo, enough);
     if (changes != null && changes.upTo() == upTo) {

@@ -21,26 +21,18 @@ public record SearchSettings(
     int writers,
     long refreshMillis,
     long commitMillis,
-    int trimRows,
-    IndexingRules rules) {
+    int trimRows) {
   /** The bounds for a heap of that size. */
   public static SearchSettings ofHeap(long heap) {
     long budget = Math.clamp(heap / 16, 8L << 20, 256L << 20);
     return new SearchSettings(
-        4096,
-        Math.min(budget / 2, 16L << 20),
-        budget,
-        32,
-        1000,
-        60_000,
-        10_000,
-        IndexingRules.SOUND);
+        4096, Math.min(budget / 2, 16L << 20), budget, 32, 1000, 60_000, 10_000);
   }
 
   /** The same for a node that nobody searches: it builds and validates no index. */
   public SearchSettings withoutIndexing() {
     return new SearchSettings(
-        overlayRecords, overlayBytes, heapBytes, 0, refreshMillis, commitMillis, trimRows, rules);
+        overlayRecords, overlayBytes, heapBytes, 0, refreshMillis, commitMillis, trimRows);
   }
 
   boolean indexes() {

@@ -17,8 +17,6 @@ record Shared(
   /** The newest timestamp that can be read, and never be rolled back. */
   long stable() {
     long published = store.published().timestamp();
-    return settings.rules().waitsForStable()
-        ? Math.min(store.maintenance().stable().timestamp(), published)
-        : published;
+    return Math.min(store.maintenance().stable().timestamp(), published);
   }
 }

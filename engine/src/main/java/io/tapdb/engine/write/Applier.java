@@ -32,7 +32,6 @@ import java.util.UUID;
 final class Applier {
   private final VersionStore store;
   private final CatalogHistory catalogs;
-  private final TransactionRules rules;
   private final PreImages images;
   private final ChangeRowWriter searchRows;
   private final MemoryApplier memory;
@@ -43,8 +42,7 @@ final class Applier {
   /** The timestamp of the last write to {@code admin.system.*}; read by any thread. */
   private volatile long lastSystemWrite;
 
-  Applier(VersionStore store, CatalogHistory catalogs, TransactionRules rules) {
-    this.rules = rules;
+  Applier(VersionStore store, CatalogHistory catalogs) {
     this.store = store;
     this.catalogs = catalogs;
     this.images = new PreImages(store);
@@ -62,15 +60,6 @@ final class Applier {
 
   /** Puts the versions of one document write, whose record id has been assigned. */
   void apply(DocumentWrite write, OpTime opTime) {
-    apply(write, write.before(), opTime);
-  }
-
-  /** Puts the versions of a write from another member's log. */
-  void follow(DocumentWrite write, OpTime opTime) {
-    apply(write, rules.followersKeepImages() ? write.before() : null, opTime);
-  }
-
-  private void apply(DocumentWrite write, Doc image, OpTime opTime) {
     int table = write.collection().recordTable();
     if (write.after() == null) {
       store.put(table, Tables.recordKey(write.recordId()), opTime, null);
@@ -81,7 +70,7 @@ final class Applier {
     if (write.passedOver() != null) {
       memory.passedOver(write.passedOver());
     }
-    images.applied(opTime, write.collection(), image);
+    images.applied(opTime, write.collection(), write.before());
     searchRows.written(write.collection(), write.recordId(), opTime);
     store.ages().written(table, write.recordId(), write.insertTime(opTime), opTime);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
@@ -139,9 +128,7 @@ final class Applier {
 
   /** Notes the commit of a transaction in the same way. */
   void noteCommit(SessionHead session, StatementMark mark, OpTime opTime) {
-    if (rules.recordsCommit()) {
-      session.record(store, mark, SessionHead.Change.commit(opTime));
-    }
+    session.record(store, mark, SessionHead.Change.commit(opTime));
   }
 
   /** Records the noted statements of a session up to that entry. */

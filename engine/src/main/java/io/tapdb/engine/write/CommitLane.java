@@ -59,7 +59,7 @@ public final class CommitLane implements Writer {
    * @param planners where large plans are recomputed and entries of others prepared
    * @param processors how many of the planners can compute at once
    * @param onFault called with broken invariants
-   * @param transactions limits and rules of transactions
+   * @param transactions limits of transactions
    * @param accounts limits of memory
    */
   public record Environment(
@@ -79,9 +79,8 @@ public final class CommitLane implements Writer {
     this.accounts = environment.accounts();
     this.onFault = environment.onFault();
     this.opTimes = new OpTimes(environment.clock(), store.published());
-    TransactionRules rules = environment.transactions().rules();
-    this.applier = new Applier(store, catalogs, rules);
-    this.planCommitter = new PlanCommitter(store, journal, opTimes, applier, rules);
+    this.applier = new Applier(store, catalogs);
+    this.planCommitter = new PlanCommitter(store, journal, opTimes, applier);
     this.admission = new Admission(store, journal, leadership);
     this.queue = new LaneQueue(admission);
     this.reservations = new WriteReservations(this::enqueue, planners);
@@ -273,7 +272,7 @@ public final class CommitLane implements Writer {
     if (entries.isEmpty()) {
       throw new IllegalArgumentException("no entries to apply");
     }
-    enqueue(new OplogBatch(entries, transactions.rules(), accounts.reserve(), timer, listener));
+    enqueue(new OplogBatch(entries, accounts.reserve(), timer, listener));
   }
 
   @Override

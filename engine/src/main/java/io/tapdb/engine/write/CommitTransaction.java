@@ -16,7 +16,7 @@ import io.tapdb.engine.session.StatementMark;
  * All writes of a transaction as one write with one log entry. Its documents cannot have changed
  * since, because nobody else may write them; definitions of collections can have.
  */
-record CommitTransaction(Transaction transaction, TransactionRules rules, Operation operation)
+record CommitTransaction(Transaction transaction, Operation operation)
     implements WriteTask<Integer> {
   @Override
   public Planned<Integer> plan(ReadView readView) {
@@ -39,7 +39,7 @@ record CommitTransaction(Transaction transaction, TransactionRules rules, Operat
 
   private void repeat(WritePlan.DocumentStep step, PlanBuilder plan) {
     try {
-      plan.repeat(step, rules.derivesAgain());
+      plan.repeat(step);
     } catch (TapdbException refused) {
       if (refused.code() == ErrorCode.DUPLICATE_KEY) {
         // by an index that the transaction has not seen; when it is run again, it will

@@ -36,7 +36,7 @@ final class Conflicts {
         && now.version() != plan.catalogVersion()) {
       return true;
     }
-    if (plan.reliesOnRow() && LinkRows.changedSince(store, plan.link().link(), plan.timestamp())) {
+    if (plan.link() != null && LinkRows.changedSince(store, plan.link().link(), plan.timestamp())) {
       return true;
     }
     if (Long.compareUnsigned(now.cluster().version(), plan.timestamp()) > 0

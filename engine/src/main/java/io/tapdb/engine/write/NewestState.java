@@ -18,11 +18,9 @@ import java.util.Set;
 final class NewestState {
   private final VersionStore store;
   private final boolean memoryOnly;
-  private final boolean compares;
   private final long timestamp;
 
-  NewestState(VersionStore store, boolean memoryOnly, TransactionRules rules) {
-    this.compares = rules.comparesWithNewest();
+  NewestState(VersionStore store, boolean memoryOnly) {
     this.store = store;
     this.memoryOnly = memoryOnly;
     this.timestamp = store.published().timestamp();
@@ -36,7 +34,7 @@ final class NewestState {
   /** Whether nothing that the plan relies on has changed since the transaction's state. */
   boolean isSameFor(WritePlan plan, Transaction transaction) {
     long since = transaction.timestamp();
-    if (timestamp == since || !compares) {
+    if (timestamp == since) {
       return true;
     }
     try (Snapshot newest = store.open()) {

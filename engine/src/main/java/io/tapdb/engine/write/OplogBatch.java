@@ -62,11 +62,10 @@ final class OplogBatch implements LaneItem {
 
   OplogBatch(
       List<ParsedLogEntry> given,
-      TransactionRules rules,
       MemoryAccount reserve,
       EntryTimer timer,
       WriteListener<OpTime> listener) {
-    this.entries = unfolded(given, rules);
+    this.entries = unfolded(given);
     this.timer = timer;
     this.reserve = reserve;
     this.took = new long[this.entries.size()];
@@ -79,18 +78,14 @@ final class OplogBatch implements LaneItem {
    * threads like others. What follows them, the transaction itself, changes only its session or
    * link.
    */
-  private static List<ParsedLogEntry> unfolded(List<ParsedLogEntry> given, TransactionRules rules) {
+  private static List<ParsedLogEntry> unfolded(List<ParsedLogEntry> given) {
     if (given.stream().noneMatch(ParsedLogEntry::isTransaction)) {
       return given;
     }
     List<ParsedLogEntry> all = new ArrayList<>();
     for (ParsedLogEntry entry : given) {
       if (entry.isTransaction() && !entry.standsAlone()) {
-        for (int operation = 0; operation < entry.operations().size(); operation++) {
-          if (rules.applies(operation)) {
-            all.add(entry.operations().get(operation));
-          }
-        }
+        all.addAll(entry.operations());
       }
       all.add(entry);
     }
@@ -221,7 +216,7 @@ final class OplogBatch implements LaneItem {
       last = entry.opTime();
       boolean document = writes[from] != null;
       if (document) {
-        applier.follow(writes[from], last);
+        applier.apply(writes[from], last);
       }
       if (entry.concernsSession()) {
         applier.applyToSession(entry, writes[from]);

@@ -285,12 +285,11 @@ public final class PlanBuilder {
 
   /**
    * Adds a write of a transaction that was planned earlier, when its collection may have had other
-   * indexes.
+   * indexes; its keys are then computed again.
    *
-   * @param derives whether its index keys are computed again if necessary, as they must be
    * @throws TapdbException if the collection was dropped, renamed or capped, or for a duplicate key
    */
-  void repeat(WritePlan.DocumentStep step, boolean derives) {
+  void repeat(WritePlan.DocumentStep step) {
     charged.work().step();
     DocumentWrite write = step.write();
     CollectionEntry planned = write.collection();
@@ -300,7 +299,7 @@ public final class PlanBuilder {
     }
     AuthorRules.checkDocument(
         author, view.writeBlock(), catalog, present, write.before(), write.after());
-    if (!isSame(planned, present) && derives) {
+    if (!isSame(planned, present)) {
       if (present.isCapped()) {
         throw CommitTransaction.conflict(present.namespace() + " has become capped");
       }
@@ -352,13 +351,8 @@ public final class PlanBuilder {
    * while the link's row and the catalog are unchanged.
    */
   public void advance(LinkMark mark) {
-    advance(mark, true, true);
-  }
-
-  /** The same, with choices that only tests of the invariants set to false. */
-  public void advance(LinkMark mark, boolean together, boolean reliesOnRow) {
     if (!plan.isEmpty() || !mark.changesNothing()) {
-      plan.logWith(mark, together, reliesOnRow);
+      plan.logWith(mark);
     }
   }
 

@@ -13,15 +13,8 @@ final class PlanCommitter {
   private final Journal journal;
   private final OpTimes opTimes;
   private final Applier applier;
-  private final TransactionRules rules;
 
-  PlanCommitter(
-      VersionStore store,
-      Journal journal,
-      OpTimes opTimes,
-      Applier applier,
-      TransactionRules rules) {
-    this.rules = rules;
+  PlanCommitter(VersionStore store, Journal journal, OpTimes opTimes, Applier applier) {
     this.store = store;
     this.journal = journal;
     this.opTimes = opTimes;
@@ -97,9 +90,6 @@ final class PlanCommitter {
         applier.apply(document.write(), at);
       } else if (step instanceof WritePlan.DefinitionStep definition) {
         applier.apply(definition.database(), definition.uuid(), definition.command(), at);
-      }
-      if (!rules.publishesTogether()) {
-        store.publish(at);
       }
     }
     if (plan.commit() != null) {

@@ -130,7 +130,7 @@ final class TransactionWaits {
 
   /** Another transaction that has written what a job writes, or null. */
   Transaction holderFor(WriteJob<?> job) {
-    return transactions.rules().othersWait() ? holder(job.planned.writes(), job.transaction) : null;
+    return holder(job.planned.writes(), job.transaction);
   }
 
   /** Submits a job again when that transaction has ended. */

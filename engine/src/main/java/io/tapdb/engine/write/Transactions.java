@@ -26,11 +26,11 @@ import java.util.Set;
  */
 public final class Transactions {
   /**
-   * Limits and rules.
+   * The limits of transactions.
    *
    * @param eachBytes the size of the largest log entry of one
    */
-  public record Settings(long eachBytes, TransactionRules rules) {
+  public record Settings(long eachBytes) {
     /** Larger log entries could not be sent to other members. */
     private static final long MAX_EACH_BYTES = 48 << 20;
 
@@ -38,9 +38,8 @@ public final class Transactions {
     private static final long MIN_EACH_BYTES = 17 << 20;
 
     /** Limits for a heap of that size. */
-    public static Settings ofHeap(long heapBytes, TransactionRules rules) {
-      long each = Math.clamp(heapBytes / 16, MIN_EACH_BYTES, MAX_EACH_BYTES);
-      return new Settings(each, rules);
+    public static Settings ofHeap(long heapBytes) {
+      return new Settings(Math.clamp(heapBytes / 16, MIN_EACH_BYTES, MAX_EACH_BYTES));
     }
   }
 
@@ -176,12 +175,11 @@ public final class Transactions {
       Operation operation,
       boolean memoryOnly,
       WriteListener<Integer> listener) {
-    WriteGate gate = settings.rules().commitsInItsTerm() ? transaction.gate() : lane.gate();
     lane.submit(
-        new CommitTransaction(transaction, settings.rules(), operation),
+        new CommitTransaction(transaction, operation),
         memoryOnly,
         transaction,
-        gate,
+        transaction.gate(),
         new WriteListener<>() {
           @Override
           public void committed(Integer operations, OpTime at) {
@@ -215,8 +213,7 @@ public final class Transactions {
   }
 
   private void endIfOutdated(Transaction transaction) {
-    if (lane.isClosed()
-        || (transaction.gate() != lane.gate() && settings.rules().commitsInItsTerm())) {
+    if (lane.isClosed() || transaction.gate() != lane.gate()) {
       end(transaction, TransactionEnd.STEP_DOWN);
     }
   }
@@ -224,10 +221,6 @@ public final class Transactions {
   /** How many writes wait for a transaction. */
   public int waiting() {
     return waits.count();
-  }
-
-  public TransactionRules rules() {
-    return settings.rules();
   }
 
   /** The account of what all open transactions have written. */
@@ -254,7 +247,7 @@ public final class Transactions {
   // ---- for statements ----
 
   NewestState newestState(boolean memoryOnly) {
-    return new NewestState(store, memoryOnly, settings.rules());
+    return new NewestState(store, memoryOnly);
   }
 
   /**

@@ -91,7 +91,6 @@ public final class WritePlan {
   private TransactionEntry together;
   private StatementMark commit;
   private LinkMark link;
-  private boolean reliesOnRow;
   private long bytes;
 
   /** Size in bytes of the documents and index keys read or created. */
@@ -162,14 +161,13 @@ public final class WritePlan {
     }
   }
 
-  /** Puts the mark of a link into the one entry for all steps, or else into the last entry. */
-  void logWith(LinkMark mark, boolean asOne, boolean relies) {
+  /** Puts the mark of a link into the one entry for all steps, or into that of the only step. */
+  void logWith(LinkMark mark) {
     link = mark;
-    reliesOnRow = relies;
     if (steps.isEmpty()) {
       add(new NoopStep(LogEntryEncoder.noop(LINK_MOVED)));
     }
-    if (asOne && steps.size() > 1) {
+    if (steps.size() > 1) {
       logAs(TransactionEntry.of(mark, steps.stream().map(Step::entry).toList()));
       return;
     }
@@ -190,11 +188,6 @@ public final class WritePlan {
   /** The mark of the link that makes the plan, or null. */
   LinkMark link() {
     return link;
-  }
-
-  /** Whether it is valid only while the row of its link is unchanged. */
-  boolean reliesOnRow() {
-    return reliesOnRow;
   }
 
   /** The entry for all steps, or null if each has one of its own. */

@@ -24,6 +24,7 @@ import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.engine.write.WriteTask;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.Mutant;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -284,22 +285,25 @@ class LinkTest {
   }
 
   @Test
+  void aRepeatedBatchMakesNoTask() {
+    assertThat(tasksOfARepeatedBatch()).isZero();
+  }
+
+  @Test
+  @Tag("full")
   void onlyTheRowKeepsARepeatedBatchOut() {
-    LinkRules forgetful =
-        new LinkRules() {
-          @Override
-          public boolean reliesOnRow() {
-            return false;
-          }
-        };
+    Mutant.of(FollowOrigin.class, "Continuation.of(row, batch)", "Continuation.CONTINUES")
+        .and(TaskPlan.class, "row.position().covers(entry.at())", "false")
+        .run(() -> assertThat(tasksOfARepeatedBatch()).isOne());
+  }
+
+  private static long tasksOfARepeatedBatch() {
     TestLink link = TestLink.of("{}", "{mirror: 'origin.c'}");
     link.origin.insert("{_id: 1}");
     link.take(link.batch());
     link.origin.update("{_id: 1}", "{$set: {n: 1}}", false, false);
     OriginBatch batch = link.batch();
     long task = link.take(batch).row().task();
-
-    assertThat(link.task(batch, LinkRules.SOUND).row().task()).isEqualTo(task);
-    assertThat(link.task(batch, forgetful).row().task()).isEqualTo(task + 1);
+    return link.task(batch).row().task() - task;
   }
 }

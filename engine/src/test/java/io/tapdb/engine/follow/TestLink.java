@@ -169,15 +169,9 @@ final class TestLink {
     return target.await(listener -> target.engine().links().follow(link, batch, listener));
   }
 
-  TaskOutcome task(OriginBatch batch, LinkRules rules) {
-    return target.await(
-        listener -> target.engine().links().follow(link, batch, false, rules, listener));
-  }
-
   TaskOutcome skip() {
     OriginBatch batch = batch();
-    return target.await(
-        listener -> target.engine().links().follow(link, batch, true, LinkRules.SOUND, listener));
+    return target.await(listener -> target.engine().links().follow(link, batch, true, listener));
   }
 
   /** Runs tasks until the batch is done or cannot go on. */

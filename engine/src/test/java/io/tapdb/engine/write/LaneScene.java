@@ -123,7 +123,7 @@ final class LaneScene {
                 planners::add,
                 1,
                 faults::add,
-                Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
+                Transactions.Settings.ofHeap(1 << 28),
                 accounts));
     lane.lead(3);
   }

@@ -22,7 +22,6 @@ final class CollectionFilter implements EntryFilter {
   private final Value uuid;
   private final Selection selection;
   private final Versions versions;
-  private final FeedRules rules;
   private final Consumer<Namespace> privileges;
   private Value checked = Value.MISSING;
 
@@ -36,14 +35,12 @@ final class CollectionFilter implements EntryFilter {
       FeedPosition position,
       Selection selection,
       Versions versions,
-      FeedRules rules,
       Consumer<Namespace> privileges) {
     this.subject = subject;
     this.position = position;
     this.uuid = CollectionEntry.valueOf(position.collection());
     this.selection = selection;
     this.versions = versions;
-    this.rules = rules;
     this.privileges = privileges;
   }
 
@@ -116,7 +113,7 @@ final class CollectionFilter implements EntryFilter {
     boolean wanted =
         switch (subject.deletes()) {
           case NONE -> false;
-          case OF_USERS -> !change.operation().has(ParsedLogEntry.EXPIRED) || rules.carriesExpiry();
+          case OF_USERS -> !change.operation().has(ParsedLogEntry.EXPIRED);
           case ALL -> true;
         };
     return wanted && (!filters() || mayHave(change))

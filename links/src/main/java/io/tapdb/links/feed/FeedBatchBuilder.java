@@ -101,16 +101,14 @@ final class FeedBatchBuilder {
     EntryFilter entryFilter = entryFilter(latest);
     LogPart log = new LogPart(position.after(), entryFilter, caller.operation());
     log.read(
-        context.tail(),
-        origin.committed(),
-        quietAfter(followed, latest),
-        context.rules().roundDocuments());
+        context.tail(), origin.committed(), quietAfter(followed, latest), context.roundDocuments());
     shouldRetry = log.hasReadMuch();
     position =
         new FeedPosition(log.last(), position.collection(), position.floor(), position.copied());
-    if (log.last().timestamp() == latest.timestamp() || !context.rules().entriesFirst()) {
+    if (log.last().timestamp() == latest.timestamp()) {
       return message(log, entryFilter, latest, true);
     }
+    // documents are read as of the last entry that is sent, not as of the commit point
     boolean needsState = copies() || request.definitions();
     try (ReadView then = needsState ? engine.states().at(log.last().timestamp()) : null) {
       return message(log, entryFilter, then == null ? latest : then, then != null);
@@ -168,7 +166,6 @@ final class FeedBatchBuilder {
               position,
               selection,
               new Versions(engine.states(), latest, position.collection()),
-              context.rules(),
               caller.privileges());
     };
   }
@@ -193,7 +190,7 @@ final class FeedBatchBuilder {
           new CopyPart(view, followed, selection, caller.operation())
               .after(
                   Math.max(position.copied(), position.floor()),
-                  context.rules().roundDocuments(),
+                  context.roundDocuments(),
                   request.copy());
     }
     DocWriter about = new DocWriter(64);

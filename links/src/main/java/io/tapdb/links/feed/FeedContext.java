@@ -19,13 +19,14 @@ import java.util.function.Function;
  *
  * @param tail the stable entries of the oplog, which are all that a feed may send
  * @param waiting requests that wait for entries
+ * @param roundDocuments the most documents, and the most entries, in one round
  */
 public record FeedContext(
     NodeData data,
     Membership member,
     OplogTail tail,
     WaitingRequests waiting,
-    FeedRules rules,
+    int roundDocuments,
     NodePorts ports) {
 
   /**

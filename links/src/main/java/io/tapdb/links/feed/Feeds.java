@@ -124,10 +124,6 @@ public final class Feeds {
     return lineages;
   }
 
-  public FeedRules rules() {
-    return context.rules();
-  }
-
   /** Does the periodic work; on a worker. */
   public void tick() {
     entries.tick();

@@ -3,7 +3,6 @@ package io.tapdb.links.run;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.TaskOutcome;
 import io.tapdb.engine.link.LinkId;
@@ -58,7 +57,6 @@ final class Link {
 
   private final LinkDefinition definition;
   private final LinkHost host;
-  private final LinkRules rules;
   private final NodeClock clock;
   private final LinkId id;
   private final long tenure;
@@ -77,13 +75,11 @@ final class Link {
       LinkDefinition definition,
       long tenure,
       LinkHost host,
-      LinkRules rules,
       LinkExecutor.Factory executors,
       NodeClock clock,
       LinkLog log) {
     this.definition = definition;
     this.host = host;
-    this.rules = rules;
     this.clock = clock;
     this.id = definition.target().id();
     this.tenure = tenure;
@@ -226,7 +222,7 @@ final class Link {
     }
     long begun = clock.millis();
     executor.<TaskOutcome>write(
-        done -> host.data().engine().links().follow(definition.target(), batch, skip, rules, done),
+        done -> host.data().engine().links().follow(definition.target(), batch, skip, done),
         (outcome, at) -> {
           note(outcome, at, begun);
           if (row.state() != LinkState.ENABLED) {

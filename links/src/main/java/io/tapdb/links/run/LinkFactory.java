@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.run;
 
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.NodeLog;
@@ -10,21 +9,14 @@ import io.tapdb.replica.port.Workers;
 /** Creates the running {@link Link} for a definition. */
 public final class LinkFactory {
   private final LinkHost host;
-  private final LinkRules rules;
   private final Workers workers;
   private final InternalErrors bugs;
   private final NodeClock clock;
   private final NodeLog log;
 
   public LinkFactory(
-      LinkHost host,
-      LinkRules rules,
-      Workers workers,
-      InternalErrors bugs,
-      NodeClock clock,
-      NodeLog log) {
+      LinkHost host, Workers workers, InternalErrors bugs, NodeClock clock, NodeLog log) {
     this.host = host;
-    this.rules = rules;
     this.workers = workers;
     this.bugs = bugs;
     this.clock = clock;
@@ -36,7 +28,6 @@ public final class LinkFactory {
     LinkExecutor.Factory executors =
         (mayRun, beginning, onRefusal) ->
             new LinkExecutor(host.data(), workers, bugs, mayRun, beginning, onRefusal);
-    return new Link(
-        definition, tenure, host, rules, executors, clock, new LinkLog(log, definition));
+    return new Link(definition, tenure, host, executors, clock, new LinkLog(log, definition));
   }
 }

@@ -82,8 +82,7 @@ public record LinkHost(NodeData data, Membership member, ProcessFacts process, F
 
   /** The entry after which an origin has to keep its oplog: a rollback can lead back to it. */
   OpTime held(LinkId id) {
-    LinkRow committed = data.engine().links().row(id, ReadAt.majority(this::committed));
-    return feeds.rules().acknowledged(committed.position().at(), row(id).position().at());
+    return data.engine().links().row(id, ReadAt.majority(this::committed)).position().at();
   }
 
   /** How a remote origin knows a link. */

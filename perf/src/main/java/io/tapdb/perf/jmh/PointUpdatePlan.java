@@ -26,7 +26,6 @@ import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.engine.write.CommitLane;
 import io.tapdb.engine.write.Journal;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.engine.write.WriteListener;
@@ -92,7 +91,7 @@ public class PointUpdatePlan {
                 Runnable::run,
                 1,
                 PointUpdatePlan::fail,
-                Transactions.Settings.ofHeap(1 << 28, TransactionRules.SOUND),
+                Transactions.Settings.ofHeap(1 << 28),
                 WriteAccounts.ofHeap(1 << 28)));
     lane.lead(1);
     context = context(null);

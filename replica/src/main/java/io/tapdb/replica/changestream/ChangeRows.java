@@ -64,15 +64,14 @@ final class ChangeRows implements Rows {
       OplogTail.Reader reader,
       DocumentLookup lookup,
       Operation operation,
-      UnaryOperator<ResumeToken> currentTokenIfUnchanged,
-      StreamRules rules) {
+      UnaryOperator<ResumeToken> currentTokenIfUnchanged) {
     this.currentTokenIfUnchanged = currentTokenIfUnchanged;
     this.request = request;
     this.reader = reader;
     this.lookup = lookup;
     this.operation = operation;
     this.place = request.from();
-    this.checked = !request.needsEntry() || !rules.refusesGap();
+    this.checked = !request.needsEntry();
   }
 
   /** A new request begins to read. */

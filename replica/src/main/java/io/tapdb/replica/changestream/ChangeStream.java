@@ -26,7 +26,6 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
   private final ChangeRows rows;
   private final QueryCursor results;
   private final Deque<Doc> waiting = new ArrayDeque<>();
-  private final StreamRules rules;
   private final LeadingFilter filter;
   private final UnaryOperator<TokenForm> forms;
   private TokenForm form;
@@ -53,12 +52,10 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
       ChangeRows rows,
       QueryCursor results,
       LeadingFilter filter,
-      UnaryOperator<TokenForm> forms,
-      StreamRules rules) {
+      UnaryOperator<TokenForm> forms) {
     this.forms = forms;
     this.form = forms.apply(request.form());
     this.filter = filter;
-    this.rules = rules;
     this.tail = tail;
     this.request = request;
     this.rows = rows;
@@ -79,9 +76,6 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
 
   @Override
   public int fill(DocWriter array, Batch batch, Operation operation) {
-    if (!rules.checksForChanges(registered)) {
-      return 0;
-    }
     form = forms.apply(form);
     rows.begin(form);
     isEndDue = false;
@@ -103,7 +97,7 @@ public final class ChangeStream implements QueryCursor, Signal, Lagging {
         break;
       }
       if (count > 0 && array.size() - start + event.length() + ELEMENT_BYTES > batch.bytes()) {
-        place = rules.reached(place, form.write(rows.place()));
+        // the place stays that of the last event in the batch
         break;
       }
       waiting.remove();

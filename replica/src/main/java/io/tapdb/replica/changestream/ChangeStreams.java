@@ -25,7 +25,6 @@ public final class ChangeStreams {
   private final OplogTail tail;
   private final LongSupplier committed;
   private final UnaryOperator<TokenForm> nextTokenForm;
-  private final StreamRules rules;
 
   /**
    * The streams of a node.
@@ -38,13 +37,11 @@ public final class ChangeStreams {
       NodeData data,
       OplogTail tail,
       LongSupplier committed,
-      UnaryOperator<TokenForm> nextTokenForm,
-      StreamRules rules) {
+      UnaryOperator<TokenForm> nextTokenForm) {
     this.nextTokenForm = nextTokenForm;
     this.data = data;
     this.tail = tail;
     this.committed = committed;
-    this.rules = rules;
   }
 
   /**
@@ -92,7 +89,7 @@ public final class ChangeStreams {
                       aggregate.let(),
                       tailable(aggregate.options())),
                   operation);
-      return new ChangeStream(tail, request, rows[0], results, filter[0], nextTokenForm, rules);
+      return new ChangeStream(tail, request, rows[0], results, filter[0], nextTokenForm);
     } catch (RuntimeException | StackOverflowError failed) {
       reader.close();
       throw failed;
@@ -174,10 +171,9 @@ public final class ChangeStreams {
             reader,
             lookup,
             operation,
-            place -> currentTokenIfUnchanged(request.scope(), place),
-            rules);
+            place -> currentTokenIfUnchanged(request.scope(), place));
     // at once: the collection may change before the client asks for its first event
-    if (isBeforeOplog(request, reader.at()) && !rows.skipAheadIfUnchanged() && rules.refusesGap()) {
+    if (isBeforeOplog(request, reader.at()) && !rows.skipAheadIfUnchanged()) {
       throw StreamErrors.historyLost(request.from());
     }
     return rows;

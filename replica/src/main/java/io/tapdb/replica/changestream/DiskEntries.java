@@ -13,7 +13,6 @@ import java.io.IOException;
  */
 final class DiskEntries {
   private final Oplog oplog;
-  private final StreamRules rules;
   private final Loader loader;
   private long at;
   private OplogCursor cursor;
@@ -25,11 +24,10 @@ final class DiskEntries {
     StableEntry load(OplogCursor cursor) throws IOException;
   }
 
-  DiskEntries(Oplog oplog, long after, StreamRules rules, Loader loader) {
+  DiskEntries(Oplog oplog, long after, Loader loader) {
     this.loader = loader;
     this.oplog = oplog;
     this.at = after;
-    this.rules = rules;
   }
 
   /** Whether it reads that oplog; a node has another one after a rollback or an initial sync. */
@@ -58,9 +56,7 @@ final class DiskEntries {
       OplogCursor opened =
           near == null ? oplog.afterTimestamp(at) : oplog.after(new OpTime(at, near.term()));
       // a cursor skips a gap before the first kept entry without an error
-      if (rules.refusesGap()) {
-        requireKept(at + 1);
-      }
+      requireKept(at + 1);
       cursor = opened;
     }
     while (cursor.next() && Long.compareUnsigned(cursor.opTime().timestamp(), stable) <= 0) {

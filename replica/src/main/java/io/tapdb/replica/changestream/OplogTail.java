@@ -29,7 +29,6 @@ public final class OplogTail {
   private final NodeData data;
   private final Supplier<OpTime> stable;
   private final Workers workers;
-  private final StreamRules rules;
   private final NavigableMap<Long, StableEntry> window =
       new ConcurrentSkipListMap<>(Long::compareUnsigned);
 
@@ -57,16 +56,15 @@ public final class OplogTail {
    *
    * @param stable the newest entry that can never be rolled back
    */
-  OplogTail(NodeData data, Supplier<OpTime> stable, Workers workers, StreamRules rules) {
+  OplogTail(NodeData data, Supplier<OpTime> stable, Workers workers) {
     this.data = data;
-    this.rules = rules;
     this.stable = stable;
     this.workers = workers;
   }
 
   /** The tail of a node without other members: what is durable there is stable. */
   static OplogTail ofStandalone(NodeData data, Workers workers) {
-    OplogTail tail = new OplogTail(data, () -> data.oplog().durable(), workers, StreamRules.SOUND);
+    OplogTail tail = new OplogTail(data, () -> data.oplog().durable(), workers);
     tail.standalone = true;
     return tail;
   }
@@ -141,7 +139,7 @@ public final class OplogTail {
     from = last;
     window.clear();
     bytes = 0;
-    source = new DiskEntries(data.oplog(), last, rules, DiskEntries.Loader.WHOLE);
+    source = new DiskEntries(data.oplog(), last, DiskEntries.Loader.WHOLE);
     // more may have become stable while there was no source
     readSoon();
   }
@@ -274,7 +272,7 @@ public final class OplogTail {
         return next.getValue();
       }
       if (own == null || !own.isOf(data.oplog())) {
-        own = new DiskEntries(data.oplog(), at, rules, loader);
+        own = new DiskEntries(data.oplog(), at, loader);
       }
       StableEntry read = own.next(stable());
       if (read != null) {

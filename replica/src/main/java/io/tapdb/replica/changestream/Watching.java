@@ -23,17 +23,12 @@ public record Watching(
     OplogTail tail,
     ChangeStreams streams) {
   /** The parts for a member of a set, or for a standalone node. */
-  public static Watching of(
-      Workers workers, NodeClock clock, Membership member, NodeData data, StreamRules rules) {
+  public static Watching of(Workers workers, NodeClock clock, Membership member, NodeData data) {
     Progress progress = member.progress();
     TimeSignals times = new TimeSignals(progress);
     OplogTail tail =
         member.isInSet()
-            ? new OplogTail(
-                data,
-                () -> rules.shown(progress.stable(), data.engine().published()),
-                workers,
-                rules)
+            ? new OplogTail(data, progress::stable, workers)
             : OplogTail.ofStandalone(data, workers);
     progress.onMoved(tail::moved);
     // an entry can be on disk and committed before the lane reports that it is applied
@@ -47,7 +42,6 @@ public record Watching(
             data,
             tail,
             () -> progress.committed().opTime().timestamp(),
-            last -> TokenForm.readByAll(member, data.levels().data(), last),
-            rules));
+            last -> TokenForm.readByAll(member, data.levels().data(), last)));
   }
 }

@@ -4,10 +4,10 @@ package io.tapdb.replica.concern;
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.election.config.Member;
+import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.port.SetView;
-import io.tapdb.replica.sync.CommitRule;
 import io.tapdb.replica.sync.Progress;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +105,9 @@ public final class LeadershipRounds {
 
   /** The reports of data-bearing voters that count in that term, with this member's own. */
   private List<Progress.Row> voters(SetView view, long term) {
-    CommitRule rule = member.progress().rule();
     List<Progress.Row> voters = new ArrayList<>();
     for (Progress.Row row : member.progress().rows()) {
-      if (rule.counts(row, term) && isDataVoter(view, row.memberId())) {
+      if (row.countsIn(term) && isDataVoter(view, row.memberId())) {
         voters.add(row);
       }
     }
@@ -119,13 +118,13 @@ public final class LeadershipRounds {
     return view.config().flatMap(all -> all.byId(id)).filter(Member::isDataVoter).isPresent();
   }
 
+  /** Only an answer to a round that began after a read confirms it, however recent others are. */
   private boolean isConfirmed(SetView view, List<Progress.Row> voters) {
-    CommitRule rule = member.progress().rule();
     int answers = 0;
     for (Progress.Row row : voters) {
-      answers += row.memberId() == view.core().selfId() || rule.confirms(row, round) ? 1 : 0;
+      answers += row.memberId() == view.core().selfId() || row.round() >= round ? 1 : 0;
     }
-    return answers >= view.config().map(rule::needed).orElse(Integer.MAX_VALUE);
+    return answers >= view.config().map(SetConfig::writeMajority).orElse(Integer.MAX_VALUE);
   }
 
   private static void drain(List<Waiter> waiters, Consumer<Listener> call, List<Runnable> calls) {

@@ -13,7 +13,6 @@ import io.tapdb.engine.store.MemoryImage;
 import io.tapdb.engine.store.MemoryTables;
 import io.tapdb.engine.store.StableStoreImport;
 import io.tapdb.engine.write.FormatGate;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.oplog.DiskErrors;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
@@ -76,12 +75,7 @@ public final class NodeData {
     void make(Oplog log) throws IOException;
   }
 
-  private NodeData(
-      NodePorts ports,
-      NodeSettings settings,
-      MemberFiles files,
-      TransactionRules rules,
-      NodeMemory accounts) {
+  private NodeData(NodePorts ports, NodeSettings settings, MemberFiles files, NodeMemory accounts) {
     this.ports = ports;
     this.settings = settings;
     this.files = files;
@@ -93,7 +87,7 @@ public final class NodeData {
     this.scrubs = new ScrubRecord(ports);
     this.lineage = new Lineage(ports);
     long heap = settings.heapBytes();
-    this.engineSettings = settings.engine(accounts, rules);
+    this.engineSettings = settings.engine(accounts);
     this.search = new NodeSearch(ports, heap);
     this.memory = new MemoryTables(heap / 8);
     this.levels = new RequiredLevels(ports.stores().mark());
@@ -103,7 +97,6 @@ public final class NodeData {
    * Opens the data and replays the oplog.
    *
    * @param files the small files of the member
-   * @param rules what keeps transactions apart
    * @param accounts where the memory of the data is charged
    * @param essentials reads what the node cannot start without
    * @throws IOException if something on disk is damaged, missing or inconsistent; the message says
@@ -113,11 +106,10 @@ public final class NodeData {
       NodePorts ports,
       NodeSettings settings,
       MemberFiles files,
-      TransactionRules rules,
       NodeMemory accounts,
       Consumer<Engine> essentials)
       throws IOException {
-    NodeData data = new NodeData(ports, settings, files, rules, accounts);
+    NodeData data = new NodeData(ports, settings, files, accounts);
     data.open(essentials);
     return data;
   }

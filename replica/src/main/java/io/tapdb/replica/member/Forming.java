@@ -9,7 +9,6 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.MemberList;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.forming.Formation;
-import io.tapdb.election.forming.FoundingRule;
 import io.tapdb.election.forming.Move;
 import io.tapdb.election.forming.Survey;
 import io.tapdb.election.message.MessageException;
@@ -47,7 +46,6 @@ public final class Forming {
 
   private final Member member;
   private final NodePorts ports;
-  private final FoundingRule rule;
   private final FormingReasons reasons;
   private final Set<HostPort> heard = new HashSet<>();
   private long reachableSince = Long.MAX_VALUE;
@@ -55,17 +53,16 @@ public final class Forming {
   private boolean isDone;
   private Survey last = Survey.NONE;
 
-  private Forming(Member member, NodePorts ports, FoundingRule rule) {
+  private Forming(Member member, NodePorts ports) {
     this.member = member;
     this.ports = ports;
-    this.rule = rule;
     this.reasons = new FormingReasons(member, ports.log(), ports.clock());
   }
 
   /** Begins with a member that has been started; does nothing if it has no list. */
-  public static void start(Member member, NodePorts ports, FoundingRule rule) {
+  public static void start(Member member, NodePorts ports) {
     if (!member.listed().isEmpty()) {
-      new Forming(member, ports, rule).surveyLater();
+      new Forming(member, ports).surveyLater();
     }
   }
 
@@ -91,7 +88,7 @@ public final class Forming {
   }
 
   private void decide(NodeReport own, Survey survey) {
-    Move move = Formation.next(own, last, survey, rule);
+    Move move = Formation.next(own, last, survey);
     last = survey;
     heard.addAll(survey.reports().keySet());
     if (!survey.namesOf(own).isEmpty()) {

@@ -15,6 +15,7 @@ import io.tapdb.document.update.DocumentLimits;
  * @param borrowableBytes how far the heap can grow beyond its base size, at the cost of the cache
  * @param sortBytes memory of one sort or grouping, beyond which it spills if it may
  * @param replyBytes size of one batch of documents
+ * @param roundDocuments documents, and entries, in one round of a feed
  * @param connections open connections
  * @param connectionCalls concurrent calls and streams of one connection
  * @param connectionRequests requests of one connection that are accepted before the first is
@@ -34,6 +35,7 @@ public record Limits(
     long borrowableBytes,
     long sortBytes,
     int replyBytes,
+    int roundDocuments,
     int connections,
     int connectionCalls,
     int connectionRequests,
@@ -46,6 +48,27 @@ public record Limits(
   /** Open calls and streams of all connections, besides the first few of each. */
   public int calls() {
     return 2 * Math.max(connections, connectionCalls);
+  }
+
+  /** A copy with another size of the rounds of feeds. */
+  public Limits withRoundDocuments(int count) {
+    return new Limits(
+        documentBytes,
+        messageBytes,
+        nesting,
+        batchStatements,
+        sessions,
+        memory,
+        borrowableBytes,
+        sortBytes,
+        replyBytes,
+        count,
+        connections,
+        connectionCalls,
+        connectionRequests,
+        connectionBytes,
+        workers,
+        workerQueue);
   }
 
   /** The limits of a node with a heap of that size. */
@@ -67,6 +90,7 @@ public record Limits(
         Math.clamp((heapBytes + borrowableBytes) / 64, 4L << 20, 100L << 20),
         // all workers may build replies at the same time, and a reply takes twice its size to grow
         Math.clamp(heapBytes / 256, 1 << 20, 16 << 20),
+        1000,
         Math.clamp(heapBytes >> 16, 1000, 100_000),
         1000,
         1024,

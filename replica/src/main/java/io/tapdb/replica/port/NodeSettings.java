@@ -5,7 +5,6 @@ import io.tapdb.election.config.MemberList;
 import io.tapdb.engine.EngineSettings;
 import io.tapdb.engine.catalog.CatalogMemory;
 import io.tapdb.engine.store.StoreSettings;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.WriteAccounts;
 import io.tapdb.oplog.OplogSettings;
@@ -70,6 +69,20 @@ public record NodeSettings(
         other);
   }
 
+  /** A copy with other limits. */
+  public NodeSettings withLimits(Limits other) {
+    return new NodeSettings(
+        setName,
+        heapBytes,
+        oplog,
+        oplogMinRetentionHours,
+        volatileStore,
+        other,
+        parameters,
+        access,
+        members);
+  }
+
   /** A copy with other access control. */
   public NodeSettings withAccess(AccessSettings other) {
     return new NodeSettings(
@@ -85,11 +98,11 @@ public record NodeSettings(
   }
 
   /** The settings of its engine, whose own accounts this adds to those of the node. */
-  public EngineSettings engine(NodeMemory accounts, TransactionRules rules) {
+  public EngineSettings engine(NodeMemory accounts) {
     long maxHeap = heapBytes + limits.borrowableBytes();
     return new EngineSettings(
         StoreSettings.ofHeap(heapBytes),
-        Transactions.Settings.ofHeap(maxHeap, rules),
+        Transactions.Settings.ofHeap(maxHeap),
         CatalogMemory.ofHeap(accounts.node(), heapBytes),
         WriteAccounts.ofHeap(
             maxHeap, accounts.operations(), accounts.transactions(), accounts.reserve()));

@@ -166,12 +166,11 @@ public final class TransactionUse {
     void committed(OpTime at);
 
     /**
-     * This node does not know the transaction.
+     * This node does not know the transaction, but a later primary may have committed it.
      *
-     * @param why the error if that is certain
-     * @param isCertain whether the transaction was aborted on this node
+     * @param noSuchTransaction the error for the client if there is no such primary
      */
-    void unknown(TapdbException why, boolean isCertain);
+    void unknown(TapdbException noSuchTransaction);
 
     void failed(RuntimeException failure);
   }
@@ -183,9 +182,11 @@ public final class TransactionUse {
       if (committedAt(memoryOnly) != null) {
         // the entry may be of an earlier term, in which nothing can be acknowledged any more
         outcome.committed(all.data.engine().published());
+      } else if (of.isAborted(fields.number())) {
+        outcome.failed(none());
       } else {
         // a commit that was rolled back here may return with a member that still has it
-        outcome.unknown(none(), of.isAborted(fields.number()));
+        outcome.unknown(none());
       }
       return;
     }

@@ -14,13 +14,8 @@ final class CommitPoint {
   private static final Invariant COMMIT_POINT_RISES = new Invariant("the commit point never falls");
   private static final Invariant STABLE_RISES = new Invariant("the stable optime never falls");
 
-  private final CommitRule rule;
   private volatile Position committed = Position.NONE;
   private OpTime lastStable = OpTime.NULL;
-
-  CommitPoint(CommitRule rule) {
-    this.rule = rule;
-  }
 
   Position get() {
     return committed;
@@ -33,9 +28,9 @@ final class CommitPoint {
     committed = next;
   }
 
-  /** The last entry that may be flushed, given the positions of this member's oplog. */
+  /** The last entry that may be flushed: it can neither be rolled back nor be lost in a crash. */
   OpTime stable(LogPositions own) {
-    OpTime stable = rule.stable(committed.opTime(), own.durable().opTime(), own.applied().opTime());
+    OpTime stable = earlier(committed, earlier(own.durable(), own.applied())).opTime();
     // the store ignores a lower one, so no data are at risk
     if (Invariant.THOROUGH) {
       if (lastStable.isAfter(stable)) {
@@ -44,6 +39,10 @@ final class CommitPoint {
       lastStable = stable;
     }
     return stable;
+  }
+
+  private static Position earlier(Position one, Position other) {
+    return one.isAfter(other) ? other : one;
   }
 
   /**

@@ -101,9 +101,7 @@ final class CopyRun {
     this.check = new CopyCheck(calls, source, opened, target);
     this.checks = new FileChecks(loop, this::verified);
     for (ChunkQueue.File file : opened.files()) {
-      if (context.copies().verifiesFiles()) {
-        unverified.put(file.name(), file.bytes());
-      }
+      unverified.put(file.name(), file.bytes());
       if (file.bytes() == 0) {
         target.write(file.name(), 0, new byte[0], 0, 0);
       }

@@ -44,10 +44,18 @@ public final class Progress {
     public Row(int memberId, String host, LogPositions log, long term) {
       this(memberId, host, log, term, NO_ROUNDS);
     }
+
+    /**
+     * Whether a primary counts this report: only one made in the primary's own term. A member in a
+     * later term may have voted for another candidate before it had the entries that it reports;
+     * entries reported in an earlier term may have been rolled back since.
+     */
+    public boolean countsIn(long leadTerm) {
+      return term == leadTerm;
+    }
   }
 
-  private final CommitRule rule;
-  private final CommitPoint commitPoint;
+  private final CommitPoint commitPoint = new CommitPoint();
   private final MemberReports others = new MemberReports();
   private final List<Runnable> onMoved = new CopyOnWriteArrayList<>();
   private final List<Runnable> onRound = new CopyOnWriteArrayList<>();
@@ -64,20 +72,6 @@ public final class Progress {
   private boolean appliedWanted;
   private long appliedWantedNanos;
   private OpTime firstOwn = OpTime.NULL;
-
-  public Progress() {
-    this(CommitRule.SOUND);
-  }
-
-  public Progress(CommitRule rule) {
-    this.rule = rule;
-    this.commitPoint = new CommitPoint(rule);
-  }
-
-  /** The rules for commitment. */
-  public CommitRule rule() {
-    return rule;
-  }
 
   /** The commit point; never goes back, unless an older copy replaces the oplog. */
   public Position committed() {
@@ -125,7 +119,7 @@ public final class Progress {
     }
     List<Row> counted = new ArrayList<>();
     for (Row row : rows()) {
-      if (rule.counts(row, leadTerm)) {
+      if (row.countsIn(leadTerm)) {
         counted.add(row);
       }
     }
@@ -340,13 +334,13 @@ public final class Progress {
     for (Member member : config.members()) {
       if (member.isDataVoter()) {
         Row row = member.id() == selfId ? ownRow() : others.get(member.id());
-        boolean counts = row != null && rule.counts(row, leadTerm);
+        boolean counts = row != null && row.countsIn(leadTerm);
         positions.add(counts ? row.log().durable() : Position.NONE);
         opTimes.add(positions.getLast().opTime());
       }
     }
-    OpTime onMajority = Quorum.commitPoint(opTimes, rule.needed(config));
-    OpTime now = rule.advance(committed().opTime(), onMajority, firstOwn);
+    OpTime onMajority = Quorum.commitPoint(opTimes, config.writeMajority());
+    OpTime now = Quorum.advanceCommitPoint(committed().opTime(), onMajority, firstOwn);
     for (Position each : positions) {
       if (each.opTime().equals(now) && !now.equals(committed().opTime())) {
         commitPoint.advanceTo(each);

@@ -168,7 +168,7 @@ public final class Rollback implements SyncRepair {
     if (!log.last().equals(found.own().last())) {
       throw new IllegalStateException("the oplog was written to during a rollback");
     }
-    if (!context.progress().rule().allowsCut(found.common(), committed)) {
+    if (committed.isAfter(found.common())) {
       // the commit point advanced while the oplogs were compared, or the set was forced back to an
       // older state
       refuse(RollbackRefusals.committed(found.common(), committed), found);
@@ -182,8 +182,7 @@ public final class Rollback implements SyncRepair {
             .put("commonPoint", found.common().toString())
             .put("lastEntry", found.own().last().toString())
             .put("syncSource", found.source().toString()));
-    OpTime kept = context.progress().rule().lastKept(found.common(), found.own().kept());
-    RollbackRun undoing = new RollbackRun(context, kept);
+    RollbackRun undoing = new RollbackRun(context, found.common());
     IllegalStateException tooMuch = undoing.look();
     if (tooMuch != null) {
       giveUp(tooMuch, found);

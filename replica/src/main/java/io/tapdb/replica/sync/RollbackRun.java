@@ -81,7 +81,7 @@ final class RollbackRun {
   }
 
   private void checkKeeps(OpTime entry, String state) {
-    if (!context.progress().rule().allowsCut(common, entry)) {
+    if (entry.isAfter(common)) {
       throw KEEPS_STABLE.violated("a truncation after %s with %s %s", common, entry, state);
     }
   }

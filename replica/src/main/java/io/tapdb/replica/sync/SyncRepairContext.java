@@ -16,7 +16,6 @@ import io.tapdb.replica.port.NodePorts;
  * @param progress the commit point
  * @param events delivers events to the election core
  * @param interrupt ends requests and cursors, so that the data can be closed
- * @param copies whether copied files are verified
  */
 public record SyncRepairContext(
     NodePorts ports,
@@ -25,5 +24,4 @@ public record SyncRepairContext(
     Parameters parameters,
     Progress progress,
     DataEvents events,
-    Runnable interrupt,
-    CopyRule copies) {}
+    Runnable interrupt) {}

@@ -65,9 +65,7 @@ class OplogTailTest {
   @Test
   void aReaderThatDemandsItIsAheadOfALateTail() throws IOException {
     insert("c", 1);
-    OplogTail late =
-        new OplogTail(
-            node.context().data(), node.node()::durable, node.threads(), StreamRules.SOUND);
+    OplogTail late = new OplogTail(node.context().data(), node.node()::durable, node.threads());
     try (OplogTail.Reader reader = late.open(now())) {
       node.threads().settle();
       insert("c", 2);

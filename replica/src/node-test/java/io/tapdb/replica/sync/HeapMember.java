@@ -18,12 +18,9 @@ import io.tapdb.election.core.Event;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.store.HeapStableStore;
 import io.tapdb.engine.write.ParsedLogEntry;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.WriteListener;
-import io.tapdb.links.feed.FeedRules;
 import io.tapdb.links.feed.Feeds;
 import io.tapdb.links.report.LinkServices;
 import io.tapdb.oplog.MemoryDisk;
@@ -35,7 +32,6 @@ import io.tapdb.replica.ManualClock;
 import io.tapdb.replica.SteppedThreads;
 import io.tapdb.replica.TestProcess;
 import io.tapdb.replica.auth.access.AccessControl;
-import io.tapdb.replica.changestream.StreamRules;
 import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.concern.Concerns;
 import io.tapdb.replica.data.MemberFiles;
@@ -143,7 +139,6 @@ final class HeapMember implements DirectPeers.Party {
                   Map.of(),
                   AccessSettings.OFF),
               files,
-              TransactionRules.SOUND,
               NodeMemory.of(MemoryShares.ofHeap(256L << 20)),
               engine -> {});
     } catch (IOException refused) {
@@ -164,7 +159,7 @@ final class HeapMember implements DirectPeers.Party {
     Cursors cursors =
         new Cursors(
             new Random(1), clock, Cursors.BASE_BYTES, MemoryAccount.root("cursors", 1 << 20));
-    Watching watching = Watching.of(threads, clock, membership, data, StreamRules.SOUND);
+    Watching watching = Watching.of(threads, clock, membership, data);
     context =
         new NodeContext(
             data,
@@ -209,8 +204,8 @@ final class HeapMember implements DirectPeers.Party {
     } catch (IOException refused) {
       throw new UncheckedIOException(refused);
     }
-    Feeds feeds = LinkAssembly.feeds(context, ports, FeedRules.SOUND);
-    LinkServices links = LinkAssembly.services(context, feeds, ports, LinkRules.SOUND, false);
+    Feeds feeds = LinkAssembly.feeds(context, ports);
+    LinkServices links = LinkAssembly.services(context, feeds, ports, false);
     dispatcher =
         DispatcherAssembly.of(
             context,
@@ -256,7 +251,7 @@ final class HeapMember implements DirectPeers.Party {
 
   SyncRepairContext repairContext() {
     return new SyncRepairContext(
-        ports(), data, files, parameters, progress, events(), this::interrupt, CopyRule.SOUND);
+        ports(), data, files, parameters, progress, events(), this::interrupt);
   }
 
   private DataEvents events() {

@@ -4,6 +4,7 @@ package io.tapdb.replica.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tapdb.election.Quorum;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.MemberOptions;
@@ -12,12 +13,14 @@ import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.Position;
 import io.tapdb.invariant.InvariantViolation;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.testkit.Mutant;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
@@ -293,17 +296,17 @@ class ProgressTest {
     return best;
   }
 
-  /** The planted rule forgets that a larger set has fewer entries on a majority. */
+  /** The planted fault forgets that a larger set has fewer entries on a majority. */
   @Test
+  @Tag("full")
   void aCommitPointThatFallsIsStoppedAtItsCause() {
-    Progress progress =
-        new Progress(
-            new CommitRule() {
-              @Override
-              public OpTime advance(OpTime present, OpTime onMajority, OpTime firstOwn) {
-                return onMajority;
-              }
-            });
+    Mutant.of(
+            Quorum.class, "own && onMajority.isAfter(present) ? onMajority : present", "onMajority")
+        .run(ProgressTest::assertGrowingIsStopped);
+  }
+
+  private static void assertGrowingIsStopped() {
+    Progress progress = new Progress();
     progress.configure(config(MemberOptions.ORDINARY), 0);
     progress.enterTerm(2);
     progress.lead(2, at(10, 2).opTime());

@@ -18,7 +18,6 @@ import io.tapdb.election.view.MemberView;
 import io.tapdb.engine.Writes;
 import io.tapdb.engine.request.InsertResult;
 import io.tapdb.engine.store.HeapStableStore;
-import io.tapdb.engine.write.TransactionRules;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.MemoryDisk;
 import io.tapdb.oplog.OpTime;
@@ -110,7 +109,6 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
               ports,
               settings,
               new MemberFiles(disk),
-              TransactionRules.SOUND,
               NodeMemory.of(settings.limits().memory()),
               engine -> {});
     } catch (IOException failed) {

@@ -127,7 +127,7 @@ public final class BackupHost {
   }
 
   private BackupPorts newTool() {
-    return launcher.launch(directory, world.rules());
+    return launcher.launch(directory);
   }
 
   private void losePower() {

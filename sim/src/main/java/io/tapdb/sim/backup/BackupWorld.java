@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.backup;
 
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.sim.invariant.LogMatching;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.SimNetwork;
@@ -16,7 +15,6 @@ import java.util.random.RandomGenerator;
  * @param random randomness of the tool, its host and its operator
  * @param hosts where members of the source may run
  * @param book the log of the source
- * @param rules may be faulty ones
  */
 public record BackupWorld(
     Timeline timeline,
@@ -24,5 +22,4 @@ public record BackupWorld(
     RandomGenerator random,
     Coverage coverage,
     List<SimMember> hosts,
-    LogMatching book,
-    BackupRules rules) {}
+    LogMatching book) {}

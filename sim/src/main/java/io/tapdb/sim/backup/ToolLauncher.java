@@ -3,7 +3,6 @@ package io.tapdb.sim.backup;
 
 import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.BackupPorts;
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.backup.client.Restoration;
 import io.tapdb.backup.client.RestorePlan;
 import io.tapdb.backup.client.RestoreTarget;
@@ -52,7 +51,7 @@ public final class ToolLauncher {
   }
 
   /** Starts a process, and returns its ports. */
-  public BackupPorts launch(BackupDirectory directory, BackupRules rules) {
+  public BackupPorts launch(BackupDirectory directory) {
     process = new ProcessRun(place(), process.number() + 1);
     MemberThreads threads =
         new MemberThreads(
@@ -64,7 +63,7 @@ public final class ToolLauncher {
               throw new IllegalStateException("the backup tool has failed", fault);
             });
     return new BackupPorts(
-        network.otherSets(process), threads.serial("backup"), threads, clock, directory, rules);
+        network.otherSets(process), threads.serial("backup"), threads, clock, directory);
   }
 
   /** Restores into new stores on the heap, which takes no virtual time. */

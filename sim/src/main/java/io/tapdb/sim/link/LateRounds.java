@@ -4,7 +4,6 @@ package io.tapdb.sim.link;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.Engine;
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.engine.follow.LinkTarget;
 import io.tapdb.engine.follow.OriginBatch;
 import io.tapdb.engine.follow.TaskOutcome;
@@ -24,7 +23,7 @@ import io.tapdb.sim.report.Coverage;
  * as a runner would that has been replaced and does not know it. The member may have lost or
  * regained the lead by then.
  */
-record LateRounds(LinkWorld world, LinkedSet target, LinkRules rules)
+record LateRounds(LinkWorld world, LinkedSet target)
     implements MessageObserver, WriteListener<TaskOutcome> {
   private static final int ONE_IN = 8;
   private static final long LONGEST_DELAY_MILLIS = 3000;
@@ -67,7 +66,7 @@ record LateRounds(LinkWorld world, LinkedSet target, LinkRules rules)
     for (CollectionLink link : engine.links().declared()) {
       if (reader.endsWith(link.id().name())) {
         world.coverage().count(Coverage.Event.ROUND_REPEATED);
-        engine.links().follow(LinkTarget.of(link), batch, false, rules, this);
+        engine.links().follow(LinkTarget.of(link), batch, this);
       }
     }
   }

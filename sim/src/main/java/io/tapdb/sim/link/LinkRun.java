@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.link;
 
-import io.tapdb.engine.follow.LinkRules;
 import io.tapdb.sim.invariant.Invariant;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.MessageObserver;
@@ -29,14 +28,14 @@ public final class LinkRun {
   private final List<LinkOperator> operators = new ArrayList<>();
   private boolean resting;
 
-  /** Links between these sets, which have not started yet and whose members have these rules. */
-  public LinkRun(LinkWorld world, LinkedSet first, LinkedSet second, LinkRules rules) {
+  /** Links between these sets, which have not started yet . */
+  public LinkRun(LinkWorld world, LinkedSet first, LinkedSet second) {
     this.world = world;
     this.sets = List.of(first, second);
     for (int number = 0; number < 2; number++) {
       writers.add(new OriginWrites(world, sets.get(number), number == 0));
       operators.add(new LinkOperator(world, sets.get(number), sets.get(1 - number), number == 0));
-      world.network().observeBy(new LateRounds(world, sets.get(number), rules));
+      world.network().observeBy(new LateRounds(world, sets.get(number)));
     }
   }
 

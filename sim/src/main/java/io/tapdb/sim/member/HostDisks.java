@@ -2,7 +2,6 @@
 package io.tapdb.sim.member;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.engine.searchindex.IndexingRules;
 import io.tapdb.engine.searchindex.SearchFiles;
 import io.tapdb.engine.searchindex.SearchSettings;
 import io.tapdb.engine.store.HeapSpillStore;
@@ -49,17 +48,15 @@ final class HostDisks {
   private int dataLevel;
 
   /** The stores, opened by a process that supports feature levels up to this one. */
-  StoreFiles stores(int supportedLevel, UserRequests userRequests, IndexingRules rules) {
-    return new Stores(new Mark(supportedLevel), userRequests, rules);
+  StoreFiles stores(int supportedLevel, UserRequests userRequests) {
+    return new Stores(new Mark(supportedLevel), userRequests);
   }
 
   private final class Stores implements StoreFiles {
     private final DirectoryMark mark;
     private final UserRequests userRequests;
-    private final IndexingRules rules;
 
-    Stores(DirectoryMark mark, UserRequests userRequests, IndexingRules rules) {
-      this.rules = rules;
+    Stores(DirectoryMark mark, UserRequests userRequests) {
       this.mark = mark;
       this.userRequests = userRequests;
     }
@@ -136,8 +133,7 @@ final class HostDisks {
           /* writers= */ 1,
           /* refreshMillis= */ 2500,
           /* commitMillis= */ 4000,
-          /* trimRows= */ 20,
-          rules);
+          /* trimRows= */ 20);
     }
 
     @Override

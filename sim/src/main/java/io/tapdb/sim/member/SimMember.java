@@ -137,9 +137,16 @@ public final class SimMember implements Endpoint {
     return node.streams();
   }
 
-  /** Sets who reads in the middle of a write, if {@link Strategies} ask for it. */
+  /** Sets the client of {@link #readIfAtWork}. */
   public void reader(Consumer<SimMember> client) {
     reader = client;
+  }
+
+  /** If this node is at work, a client reads all its documents, even in the middle of a write. */
+  public void readIfAtWork() {
+    if (node != null && world.timeline().isInEventOf(run)) {
+      reader.accept(this);
+    }
   }
 
   /** Has the node answer a read at this moment, whatever it is doing. */
@@ -187,14 +194,13 @@ public final class SimMember implements Endpoint {
     disks.readErrors.onlyWhile(() -> node == null || world.timeline().isInEventOf(now));
     disks.rotting.verifyOn(threads::afterCopy);
     Peers peers = network.join(now);
-    Strategies.TransactionStrategy transactions = world.strategies().transactions();
     ReplicaNode opened =
         ReplicaNode.open(
             settings,
             new NodePorts(
                 disks.readErrors.on(
                     syncsSlowly ? new SimDisk(disks.log, threads::goOnMeanwhile) : disks.log),
-                disks.stores(knownLevel, userRequests, world.strategies().indexing()),
+                disks.stores(knownLevel, userRequests),
                 HeapSpill::new,
                 ScriptEngine.NONE,
                 clock,
@@ -205,13 +211,12 @@ public final class SimMember implements Endpoint {
                 route -> network.otherSets(now),
                 process,
                 process,
-                fault -> fault(now, fault)),
-            world.strategies().rules().with(transactions.rules(() -> reader.accept(this))));
+                fault -> fault(now, fault)));
     if (threads.log().recoveryMessage() != null) {
       world.coverage().count(Coverage.Event.TORN_TAIL);
     }
     node = opened;
-    world.strategies().afterStart().accept(opened);
+    world.strategies().afterStart().accept(this);
     world.trace().note("start", place);
   }
 

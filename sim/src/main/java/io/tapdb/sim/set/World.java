@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import io.tapdb.commands.SafetyRules;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.NodeSettings;
 import io.tapdb.sim.backup.BackupHost;
@@ -10,10 +9,8 @@ import io.tapdb.sim.invariant.OneVotePerTerm;
 import io.tapdb.sim.link.LinkRun;
 import io.tapdb.sim.link.LinkWorld;
 import io.tapdb.sim.link.LinkedSet;
-import io.tapdb.sim.link.SmallRounds;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
-import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.time.Timeline;
@@ -27,6 +24,9 @@ import java.util.random.RandomGeneratorFactory;
 
 /** What the sets of a run share: one timeline and one network. */
 public final class World {
+  /** So few that the simulator's collections need several rounds of a feed. */
+  private static final int ROUND_DOCUMENTS = 5;
+
   private static final RandomGeneratorFactory<RandomGenerator> RANDOM =
       RandomGeneratorFactory.of("L64X128MixRandom");
 
@@ -100,9 +100,7 @@ public final class World {
             .map(set -> LinkedSet.of(set.hosts, set.book, set.operator.run(), set::primary))
             .toList();
     LinkWorld world = new LinkWorld(timeline, network, random(random.nextLong()), coverage);
-    LinkRun run =
-        new LinkRun(
-            world, linked.getFirst(), linked.getLast(), settings.strategies().rules().links());
+    LinkRun run = new LinkRun(world, linked.getFirst(), linked.getLast());
     sets.getFirst().invariants.addAll(run.invariantsOf(0));
     sets.getLast().invariants.addAll(run.invariantsOf(1));
     return run;
@@ -112,13 +110,7 @@ public final class World {
     BackupHost host =
         new BackupHost(
             new BackupWorld(
-                timeline,
-                network,
-                random(random.nextLong()),
-                coverage,
-                set.hosts,
-                set.book,
-                settings.strategies().backups()));
+                timeline, network, random(random.nextLong()), coverage, set.hosts, set.book));
     if (settings.auth()) {
       set.logins.addTool(host.place());
     }
@@ -131,10 +123,17 @@ public final class World {
 
   /** The surroundings of members that are started with these settings. */
   MemberWorld members(NodeSettings node) {
-    SafetyRules rules = settings.strategies().rules();
-    Strategies strategies = settings.strategies().with(rules.with(new SmallRounds(rules.feeds())));
+    NodeSettings small = node.withLimits(node.limits().withRoundDocuments(ROUND_DOCUMENTS));
     return new MemberWorld(
-        timeline, network, nodes, nodes, trace, coverage, node, strategies, this::logged);
+        timeline,
+        network,
+        nodes,
+        nodes,
+        trace,
+        coverage,
+        small,
+        settings.strategies(),
+        this::logged);
   }
 
   /** Adds a reader of all members' logs; it runs in the middle of their work. */

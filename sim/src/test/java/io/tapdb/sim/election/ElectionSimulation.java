@@ -8,7 +8,6 @@ import io.tapdb.election.config.Member;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.Event;
-import io.tapdb.election.core.VotingRule;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.sim.invariant.ConfigsOnlyRise;
@@ -45,12 +44,12 @@ final class ElectionSimulation {
   private final OneLeaderPerTerm leaders = new OneLeaderPerTerm(coverage);
   private final ConfigsOnlyRise configs = new ConfigsOnlyRise(coverage);
 
-  ElectionSimulation(long seed, VotingRule voting) {
-    this(seed, voting, line -> {});
+  ElectionSimulation(long seed) {
+    this(seed, line -> {});
   }
 
   /** A run with a listener for the members' logs. */
-  ElectionSimulation(long seed, VotingRule voting, Consumer<String> log) {
+  ElectionSimulation(long seed, Consumer<String> log) {
     random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     timeline = new Timeline(random, trace);
     hosts =
@@ -61,7 +60,6 @@ final class ElectionSimulation {
                         place,
                         timeline,
                         random,
-                        voting,
                         event ->
                             log.accept(
                                 timeline.millis()

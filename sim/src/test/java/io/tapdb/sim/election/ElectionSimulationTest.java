@@ -4,10 +4,7 @@ package io.tapdb.sim.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.tapdb.election.VoteRecord;
-import io.tapdb.election.VoteRules;
-import io.tapdb.election.Voter;
-import io.tapdb.election.core.VotingRule;
+import io.tapdb.sim.PlantedFaults;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.testkit.Soak;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +44,7 @@ class ElectionSimulationTest {
   private static Coverage run(int first, int seeds) {
     Coverage total = new Coverage();
     for (int seed = first; seed < first + seeds; seed++) {
-      ElectionSimulation simulation = new ElectionSimulation(seed, VotingRule.RULES);
+      ElectionSimulation simulation = new ElectionSimulation(seed);
       Throwable problem = catchThrowable(() -> simulation.run(SECONDS));
       assertThat(problem).as("seed %d", seed).isNull();
       total.add(simulation.coverage());
@@ -56,20 +53,14 @@ class ElectionSimulationTest {
   }
 
   @Test
+  @Tag("full")
   void votingTwiceIsFound() {
-    VotingRule forgetful =
-        (voter, request) ->
-            VoteRules.answer(
-                new Voter(
-                    voter.config(),
-                    voter.arbiter(),
-                    voter.term(),
-                    VoteRecord.NONE,
-                    voter.lastWritten(),
-                    voter.healthyPrimary()),
-                request);
+    PlantedFaults.votingTwice().run(ElectionSimulationTest::assertTwoVotesAreFound);
+  }
+
+  private static void assertTwoVotesAreFound() {
     for (int seed = 1; seed <= SEEDS_TO_FIND_A_BUG; seed++) {
-      ElectionSimulation simulation = new ElectionSimulation(seed, forgetful);
+      ElectionSimulation simulation = new ElectionSimulation(seed);
       Throwable problem = catchThrowable(() -> simulation.run(SECONDS));
       if (problem != null) {
         assertThat(problem).isInstanceOf(AssertionError.class);

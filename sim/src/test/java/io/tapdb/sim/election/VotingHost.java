@@ -11,7 +11,6 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.CoreSettings;
 import io.tapdb.election.core.ElectionCore;
 import io.tapdb.election.core.StartFacts;
-import io.tapdb.election.core.VotingRule;
 import io.tapdb.election.message.HeartbeatRequest;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.VoteMessage;
@@ -54,7 +53,6 @@ final class VotingHost implements Endpoint {
   private final int place;
   private final Timeline timeline;
   private final RandomGenerator random;
-  private final VotingRule voting;
   private final Consumer<NodeLog.Event> log;
   private final Trace trace = new Trace();
   private final DriftingClock clock;
@@ -64,17 +62,11 @@ final class VotingHost implements Endpoint {
   private ProcessRun run;
   private int runs;
 
-  VotingHost(
-      int place,
-      Timeline timeline,
-      RandomGenerator random,
-      VotingRule voting,
-      Consumer<NodeLog.Event> log) {
+  VotingHost(int place, Timeline timeline, RandomGenerator random, Consumer<NodeLog.Event> log) {
     this.log = log;
     this.place = place;
     this.timeline = timeline;
     this.random = random;
-    this.voting = voting;
     this.clock = new DriftingClock(timeline);
   }
 
@@ -114,7 +106,6 @@ final class VotingHost implements Endpoint {
       ElectionCore core =
           new ElectionCore(
               CoreSettings.DEFAULT,
-              voting,
               random,
               new StartFacts(
                   ElectionSimulation.SET_NAME, files.vote(), NoData.LOG, MemberState.SECONDARY));

@@ -4,11 +4,10 @@ package io.tapdb.sim.forming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tapdb.commands.SafetyRules;
-import io.tapdb.election.forming.FoundingRule;
-import io.tapdb.sim.member.Strategies;
+import io.tapdb.election.forming.Formation;
 import io.tapdb.sim.report.Violation;
 import io.tapdb.sim.set.SetSimulation;
+import io.tapdb.testkit.Mutant;
 import io.tapdb.testkit.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,22 +15,21 @@ import org.junit.jupiter.api.Test;
 /** Goal: nodes with a list form one set and never two, and the simulator would notice a second. */
 @Tag("full")
 class FormingSimulationTest {
-  private static void run(long seeds, FoundingRule rule) {
-    Strategies strategies = Strategies.HONEST.with(SafetyRules.SOUND.withFounding(rule));
+  private static void run(long seeds) {
     for (long seed = 1; seed <= seeds; seed++) {
-      FormingSimulation.run(SetSimulation.Settings.of(seed).withStrategies(strategies));
+      FormingSimulation.run(SetSimulation.Settings.of(seed));
     }
   }
 
   @Test
   void oneSetForms() {
-    run(12, FoundingRule.SOUND);
+    run(12);
   }
 
   @Test
   @Tag("soak")
   void oneSetFormsInManyRuns() {
-    run(Soak.scale(500, 36), FoundingRule.SOUND);
+    run(Soak.scale(500, 36));
   }
 
   @Test
@@ -43,11 +41,14 @@ class FormingSimulationTest {
 
   @Test
   void foundingOnTheWordOfAMajorityIsFound() {
-
-    FoundingRule majority = (earlier, later) -> later.reports().size() > later.silent().size();
-
-    assertThatThrownBy(() -> run(60, majority))
-        .isInstanceOf(Violation.class)
-        .hasMessageContainingAll("OneSet", "--forming");
+    Mutant.of(
+            Formation.class,
+            "decide(rulesOutASet(earlier, later))",
+            "decide(later.reports().size() > later.silent().size())")
+        .run(
+            () ->
+                assertThatThrownBy(() -> run(60))
+                    .isInstanceOf(Violation.class)
+                    .hasMessageContainingAll("OneSet", "--forming"));
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.BackupPorts;
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.backup.client.BackupRun;
 import io.tapdb.backup.client.OplogArchiver;
 import io.tapdb.backup.client.Restoration;
@@ -91,7 +90,7 @@ final class BackupTool implements OplogArchiver.Listener {
   }
 
   private BackupPorts ports() {
-    return new BackupPorts(process, process, process, set.clock(), directory, BackupRules.SOUND);
+    return new BackupPorts(process, process, process, set.clock(), directory);
   }
 
   void start(SourceAddress.Preference preference, int keep) {

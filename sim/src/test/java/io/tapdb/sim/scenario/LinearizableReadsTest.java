@@ -4,15 +4,13 @@ package io.tapdb.sim.scenario;
 import static io.tapdb.sim.scenario.Pending.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.commands.SafetyRules;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.sync.CommitRule;
-import io.tapdb.replica.sync.Progress;
-import io.tapdb.sim.member.Strategies;
+import io.tapdb.replica.concern.LeadershipRounds;
+import io.tapdb.testkit.Mutant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Linearizable reads need a majority of the members, but neither a write nor a disk. */
@@ -47,26 +45,21 @@ class LinearizableReadsTest {
 
   @Test
   void aReplacedPrimaryShowsNoOutdatedDocument() {
-    assertThat(readAtAReplacedPrimary(CommitRule.SOUND).has("cursor")).isFalse();
+    assertThat(readAtAReplacedPrimary().has("cursor")).isFalse();
   }
 
   /** Random runs hardly find this: their writes reach a replaced primary, and hold up its reads. */
   @Test
+  @Tag("full")
   void itWouldIfEarlierReportsConfirmedARound() {
-    CommitRule planted =
-        new CommitRule() {
-          @Override
-          public boolean confirms(Progress.Row row, long round) {
-            return true;
-          }
-        };
-    assertThat(show(readAtAReplacedPrimary(planted), "cursor.firstBatch")).isEqualTo(FOUND);
+    Mutant.of(LeadershipRounds.class, "row.round() >= round", "true")
+        .run(
+            () -> assertThat(show(readAtAReplacedPrimary(), "cursor.firstBatch")).isEqualTo(FOUND));
   }
 
   /** Reads a document after another primary has committed its removal. */
-  private static Doc readAtAReplacedPrimary(CommitRule rule) {
-    Strategies members = Strategies.HONEST.with(SafetyRules.SOUND.with(rule));
-    try (TestSet set = new TestSet(new TestWorld(), "rs0", 3, Map.of(), members).initiate()) {
+  private static Doc readAtAReplacedPrimary() {
+    try (TestSet set = TestSet.of(3).initiate()) {
       TestMember old = set.primary();
       old.ok(INSERT);
       old.ok(READ);

@@ -31,16 +31,6 @@ public final class TestSet implements AutoCloseable {
 
   /** Nodes of a set with that name, next to the other sets of that world. */
   TestSet(TestWorld world, String name, int size, Map<String, String> parameters) {
-    this(world, name, size, parameters, Strategies.HONEST);
-  }
-
-  /** The same with members that may have a planted bug. */
-  TestSet(
-      TestWorld world,
-      String name,
-      int size,
-      Map<String, String> parameters,
-      Strategies strategies) {
     this.world = world;
     this.name = name;
     this.memberWorld =
@@ -52,7 +42,7 @@ public final class TestSet implements AutoCloseable {
             world.trace,
             world.coverage,
             MemberWorld.settings(name, OPLOG, Map.of()),
-            strategies,
+            Strategies.HONEST,
             (member, event) -> at(member.address()).logged(event));
     world.add(this);
     for (int i = 0; i < size; i++) {

@@ -4,25 +4,21 @@ package io.tapdb.sim.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.tapdb.commands.SafetyRules;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.election.VoteRules;
-import io.tapdb.election.Voter;
-import io.tapdb.election.config.SetConfig;
-import io.tapdb.election.core.VotingRule;
 import io.tapdb.oplog.MemoryDisk;
-import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.changestream.StreamRules;
+import io.tapdb.replica.changestream.Watching;
 import io.tapdb.replica.data.MemberFiles;
-import io.tapdb.replica.sync.CommitRule;
-import io.tapdb.replica.sync.CopyRule;
 import io.tapdb.replica.sync.Progress;
+import io.tapdb.sim.PlantedFaults;
 import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.report.Violation;
+import io.tapdb.sim.set.SetSimulation.Feature;
+import io.tapdb.testkit.Mutant;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -32,80 +28,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Goal: the simulator finds bugs. Method: one rule is broken in all members, and the invariant that
- * this rule serves has to fail within a few seeds.
+ * Goal: the simulator finds bugs. Method: one fault is planted in all members, and the invariant
+ * that it breaks has to fail within a few seeds.
  */
 @Tag("full")
 class PlantedBugsTest {
   private static final int SEEDS = Integer.getInteger("planted", 60);
   private static final int SECONDS = 120;
+  private static final String SYNC = "io.tapdb.replica.sync.";
 
   @Test
   void votingTwiceInATermIsFound() {
-    VotingRule forgetful =
-        (voter, request) ->
-            VoteRules.answer(
-                new Voter(
-                    voter.config(),
-                    voter.arbiter(),
-                    voter.term(),
-                    VoteRecord.NONE,
-                    voter.lastWritten(),
-                    voter.healthyPrimary()),
-                request);
-    assertFound(
-        3,
-        Strategies.HONEST.with(SafetyRules.SOUND.with(forgetful)),
-        "OneVotePerTerm",
-        "OneLeaderPerTerm");
+    assertFound(3, PlantedFaults.votingTwice(), "OneVotePerTerm", "OneLeaderPerTerm");
   }
 
   @Test
   void forgettingTheVoteAtARestartIsFound() {
     Strategies forgetful = Strategies.HONEST.with(PlantedBugsTest::forgetVote);
     // the term is forgotten too, so entries of a replaced primary are accepted
-    assertFound(5, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
+    assertFound(14, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
   }
 
   /** It votes as if it had never had an entry. */
   @Test
   void aHealingMemberThatVotesTooEarlyIsFound() {
-    VotingRule hasty =
-        (voter, request) ->
-            VoteRules.answer(
-                new Voter(
-                    voter.config(),
-                    voter.arbiter(),
-                    voter.term(),
-                    voter.lastVote(),
-                    voter.lastWritten().equals(OpTime.NULL)
-                        ? request.lastWritten()
-                        : voter.lastWritten(),
-                    voter.healthyPrimary()),
-                request);
-    assertFoundWithDamage(1, SafetyRules.SOUND.with(hasty), "LeaderHasAllCommitted");
+    Mutant hasty = Mutant.of(VoteRules.class, "lostOrNew && candidate.term() > 0", "false");
+    assertFound(1, hasty, Feature.DAMAGE, "LeaderHasAllCommitted");
   }
 
   @Test
   void aCopyThatIsNotVerifiedIsFound() {
-    CopyRule trusting = () -> false;
-    assertFoundWithDamage(5, SafetyRules.SOUND.with(trusting), "Fault");
-  }
-
-  private static void assertFoundWithDamage(long lastKnown, SafetyRules rules, String invariant) {
-    assertFound(
-        lastKnown,
-        settings ->
-            settings
-                .with(SetSimulation.Feature.DAMAGE)
-                .withStrategies(Strategies.HONEST.with(rules)),
-        invariant);
+    Mutant trusting = Mutant.of(SYNC + "CopyRun", "unverified.put(file.name(), file.bytes());", "");
+    assertFound(5, trusting, Feature.DAMAGE, "Fault");
   }
 
   /** What a failed sync left readable is regarded as durable at the next start. */
   @Test
   void trustingTheCacheAfterARestartIsFound() {
-    assertFound(13, Strategies.HONEST.with(MemoryDisk::skipEqualWrites), "DurableIsOnDisk");
+    assertFound(18, Strategies.HONEST.with(MemoryDisk::skipEqualWrites), "DurableIsOnDisk");
   }
 
   private static void forgetVote(MemoryDisk disk) throws IOException {
@@ -118,49 +78,26 @@ class PlantedBugsTest {
 
   @Test
   void committingAnEntryOfAnOlderTermByCountIsFound() {
-    assertFound(
-        new CommitRule() {
-          @Override
-          public OpTime advance(OpTime present, OpTime onMajority, OpTime firstOwn) {
-            return onMajority.isAfter(present) ? onMajority : present;
-          }
-        },
-        "CommitIsOnMajority");
+    Mutant counting =
+        Mutant.of(Progress.class, "onMajority, firstOwn)", "onMajority, OpTime.NULL)");
+    assertFound(1, counting, "CommitIsOnMajority");
   }
 
   @Test
   void countingReportsOfAnOlderTermIsFound() {
-    CommitRule lenient =
-        new CommitRule() {
-          @Override
-          public boolean counts(Progress.Row row, long leadTerm) {
-            return true;
-          }
-        };
-    assertFound(
-        3,
-        Strategies.HONEST.with(SafetyRules.SOUND.with(lenient)),
-        "CommitIsOnMajority",
-        "LeaderHasAllCommitted",
-        "LogMatching");
+    Mutant lenient = Mutant.of(Progress.class, "return term == leadTerm;", "return true;");
+    assertFound(14, lenient, "CommitIsOnMajority", "LeaderHasAllCommitted", "LogMatching");
   }
 
   @Test
   void acknowledgingMajorityWritesAtOneMemberIsFound() {
-    assertFound(
-        new CommitRule() {
-          @Override
-          public int needed(SetConfig config) {
-            return 1;
-          }
-        },
-        "CommitIsOnMajority");
+    assertFound(1, PlantedFaults.committingAlone(), "CommitIsOnMajority");
   }
 
   @Test
   void answeringALinearizableReadAtOnceIsFound() {
     assertFound(
-        10,
+        32,
         settings ->
             settings
                 .with(SetSimulation.Feature.TWO_PRIMARIES)
@@ -170,40 +107,30 @@ class PlantedBugsTest {
 
   @Test
   void flushingWhatIsNotCommittedIsFound() {
-    CommitRule hasty =
-        new CommitRule() {
-          @Override
-          public OpTime stable(OpTime committed, OpTime durable, OpTime applied) {
-            return durable.isAfter(applied) ? applied : durable;
-          }
-        };
-    // change streams would show it before it is flushed
-    StreamRules silent =
-        new StreamRules() {
-          @Override
-          public OpTime shown(OpTime stable, OpTime published) {
-            return OpTime.NULL;
-          }
-        };
-    assertFound(SafetyRules.SOUND.with(hasty).with(silent), "OnlyCommittedIsFlushed");
+    Mutant hasty =
+        Mutant.of(SYNC + "CommitPoint", "earlier(committed, ", "earlier(own.durable(), ")
+            // change streams would show it before it is flushed
+            .and(Watching.class, "progress::stable", "() -> io.tapdb.oplog.OpTime.NULL");
+    assertFound(1, hasty, "OnlyCommittedIsFlushed");
+  }
+
+  private static Mutant rollingBackToTheLastFlush() {
+    return Mutant.of(
+        SYNC + "Rollback",
+        "RollbackRun(context, found.common())",
+        "RollbackRun(context, found.own().kept())");
   }
 
   @Test
   void cuttingOffWhatIsStableIsStoppedByTheMember() {
-    CommitRule greedy =
-        new CommitRule() {
-          @Override
-          public OpTime lastKept(OpTime common, OpTime flushed) {
-            return flushed;
-          }
-        };
-    Strategies planted = Strategies.HONEST.with(SafetyRules.SOUND.with(greedy));
+    rollingBackToTheLastFlush().run(PlantedBugsTest::assertAMemberStopsTheCut);
+  }
+
+  private static void assertAMemberStopsTheCut() {
     // a member that has not heard of the commit point cannot notice, and only the simulator does
     Optional<String> found =
         LongStream.rangeClosed(3, SEEDS)
-            .mapToObj(
-                seed ->
-                    SetSimulation.Settings.of(seed).withSeconds(SECONDS).withStrategies(planted))
+            .mapToObj(seed -> SetSimulation.Settings.of(seed).withSeconds(SECONDS))
             .map(PlantedBugsTest::violationOf)
             .filter(violation -> violation != null && !violation.invariant().equals("LogMatching"))
             .map(Violation::getMessage)
@@ -214,19 +141,11 @@ class PlantedBugsTest {
   /** The member's own check is broken too, so that the simulator has to find it. */
   @Test
   void cuttingOffWhatIsCommittedIsFound() {
-    assertFound(
-        new CommitRule() {
-          @Override
-          public OpTime lastKept(OpTime common, OpTime flushed) {
-            return flushed;
-          }
-
-          @Override
-          public boolean allowsCut(OpTime keep, OpTime committed) {
-            return true;
-          }
-        },
-        "LogMatching");
+    Mutant unchecked =
+        rollingBackToTheLastFlush()
+            .and(SYNC + "Rollback", "committed.isAfter(found.common())", "false")
+            .and(SYNC + "RollbackRun", "entry.isAfter(common)", "false");
+    assertFound(1, unchecked, "LogMatching");
   }
 
   @Test
@@ -236,7 +155,7 @@ class PlantedBugsTest {
 
   @Test
   void readingBeforeTheTimeThatAClientKnowsIsFound() {
-    assertFound(2, receiving(PlantedBugsTest::withoutTime), "Causality");
+    assertFound(5, receiving(PlantedBugsTest::withoutTime), "Causality");
   }
 
   /** Members that receive a changed request. */
@@ -284,12 +203,14 @@ class PlantedBugsTest {
     return rest.build();
   }
 
-  private static void assertFound(CommitRule rule, String... invariants) {
-    assertFound(SafetyRules.SOUND.with(rule), invariants);
+  /** Runs seeds on a faulty product, from the one that found the fault last. */
+  static void assertFound(long lastKnown, Mutant faulty, String... invariants) {
+    faulty.run(() -> assertFound(lastKnown, Strategies.HONEST, invariants));
   }
 
-  private static void assertFound(SafetyRules rules, String... invariants) {
-    assertFound(Strategies.HONEST.with(rules), invariants);
+  /** The same in runs with a feature. */
+  static void assertFound(long lastKnown, Mutant faulty, Feature feature, String... invariants) {
+    faulty.run(() -> assertFound(lastKnown, settings -> settings.with(feature), invariants));
   }
 
   /** Runs seeds until one of these invariants does not hold. */

@@ -1,112 +1,80 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import io.tapdb.commands.SafetyRules;
-import io.tapdb.engine.follow.LinkRules;
-import io.tapdb.links.feed.FeedRules;
-import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.changestream.StreamRules;
-import io.tapdb.sim.member.Strategies;
+import io.tapdb.links.run.LinkHost;
+import io.tapdb.sim.PlantedFaults;
+import io.tapdb.testkit.Mutant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Goal: the simulator finds bugs of links. Method: that of {@link PlantedBugsTest}, with one rule
- * broken in all members of two sets.
+ * Goal: the simulator finds bugs of links. Method: that of {@link PlantedBugsTest}, with one fault
+ * planted in all members of two sets.
  */
 @Tag("release")
 class PlantedLinkBugsTest {
   private static final int SECONDS = 30;
 
-  private static void assertFound(long seed, SafetyRules rules, String... invariants) {
-    PlantedBugsTest.assertFound(
-        seed,
-        settings ->
-            settings
-                .with(SetSimulation.Feature.LINKS)
-                .withSeconds(SECONDS)
-                .withStrategies(Strategies.HONEST.with(rules)),
-        invariants);
+  private static final String WRITE = "io.tapdb.engine.write.";
+  private static final String FOLLOW = "io.tapdb.engine.follow.";
+  private static final String FEED = "io.tapdb.links.feed.";
+
+  private static void assertFound(long seed, Mutant faulty, String... invariants) {
+    faulty.run(
+        () ->
+            PlantedBugsTest.assertFound(
+                seed,
+                settings -> settings.with(SetSimulation.Feature.LINKS).withSeconds(SECONDS),
+                invariants));
   }
 
   @Test
   void markingOnlyTheLastEntryOfATaskIsFound() {
-    LinkRules piecemeal =
-        new LinkRules() {
-          @Override
-          public boolean logsTogether() {
-            return false;
-          }
-        };
-    assertFound(1, SafetyRules.SOUND.with(piecemeal), "TasksInSequence", "CopyIsHistory");
+    Mutant piecemeal = Mutant.of(WRITE + "WritePlan", "steps.size() > 1", "false");
+    assertFound(1, piecemeal, "TasksInSequence", "CopyIsHistory");
   }
 
   @Test
   void planningWithoutTheRowIsFound() {
-    LinkRules forgetful =
-        new LinkRules() {
-          @Override
-          public boolean reliesOnRow() {
-            return false;
-          }
-        };
-    assertFound(1, SafetyRules.SOUND.with(forgetful), "CopyIsHistory");
+    Mutant forgetful =
+        Mutant.of(FOLLOW + "FollowOrigin", "Continuation.of(row, batch)", "Continuation.CONTINUES")
+            .and(FOLLOW + "TaskPlan", "row.position().covers(entry.at())", "false")
+            .and(WRITE + "Conflicts", "LinkRows.changedSince(", "false && LinkRows.changedSince(");
+    assertFound(1, forgetful, "CopyIsHistory");
   }
 
   @Test
   void sendingWhatIsNotCommittedIsFound() {
-    StreamRules hasty =
-        new StreamRules() {
-          @Override
-          public OpTime shown(OpTime stable, OpTime published) {
-            return published;
-          }
-        };
-    assertFound(1, SafetyRules.SOUND.with(hasty), "OnlyCommittedTravels");
+    assertFound(1, PlantedFaults.showingWhatIsNotCommitted(), "OnlyCommittedTravels");
   }
 
   @Test
   void holdingTheLogFromTheNewestPositionIsFound() {
-    FeedRules generous =
-        new FeedRules() {
-          @Override
-          public OpTime acknowledged(OpTime committed, OpTime newest) {
-            return newest;
-          }
-        };
-    assertFound(1, SafetyRules.SOUND.with(generous), "HoldReaches");
+    Mutant generous =
+        Mutant.of(
+            LinkHost.class,
+            "ReadAt.majority(this::committed)).position()",
+            "ReadAt.NEWEST).position()");
+    assertFound(1, generous, "HoldReaches");
   }
 
   @Test
   void sendingDocumentsAheadOfTheEntriesIsFound() {
-    FeedRules ahead =
-        new FeedRules() {
-          @Override
-          public boolean entriesFirst() {
-            return false;
-          }
-        };
-    assertFound(
-        18, SafetyRules.SOUND.with(ahead), "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
+    Mutant ahead =
+        Mutant.of(
+            FEED + "FeedBatchBuilder", "log.last().timestamp() == latest.timestamp()", "true");
+    assertFound(18, ahead, "CopyIsHistory", "CloneIsHistory", "ReplicaIsHistory");
   }
 
   /** Both ends leave expiry out, so both have to be broken. */
   @Test
   void carryingExpiryToAMirrorIsFound() {
-    FeedRules sends =
-        new FeedRules() {
-          @Override
-          public boolean carriesExpiry() {
-            return true;
-          }
-        };
-    LinkRules takes =
-        new LinkRules() {
-          @Override
-          public boolean keepsExpired() {
-            return false;
-          }
-        };
-    assertFound(1, SafetyRules.SOUND.with(sends).with(takes), "CopyIsHistory");
+    Mutant carrying =
+        Mutant.of(FEED + "CollectionFilter", "OF_USERS -> ", "OF_USERS -> true || ")
+            .and(
+                FOLLOW + "TaskChanges",
+                "EXPIRE -> link",
+                "EXPIRE -> link.kind() == LinkKind.MIRROR || link");
+    assertFound(1, carrying, "CopyIsHistory");
   }
 }

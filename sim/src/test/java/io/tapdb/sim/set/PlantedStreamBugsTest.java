@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import io.tapdb.commands.SafetyRules;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
-import io.tapdb.engine.write.TransactionRules;
-import io.tapdb.oplog.OpTime;
-import io.tapdb.replica.changestream.StreamRules;
+import io.tapdb.replica.changestream.ChangeStream;
+import io.tapdb.sim.PlantedFaults;
 import io.tapdb.sim.member.Strategies;
+import io.tapdb.testkit.Mutant;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,62 +15,49 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Goal: the simulator finds bugs of change streams. Method: that of {@link PlantedBugsTest}, with
- * one rule of streams broken in all members.
+ * one fault of streams planted in all members.
  */
 @Tag("release")
 class PlantedStreamBugsTest {
   private static final Pattern RESUMED =
       Pattern.compile("\"resumeAfter\": \\{\"_data\": \"(.{8})(.{8})[^\"]*\"}");
 
-  private static void assertFound(StreamRules rules) {
-    PlantedBugsTest.assertFound(Strategies.HONEST.with(SafetyRules.SOUND.with(rules)), "Streams");
+  private static final String STREAM = "io.tapdb.replica.changestream.";
+
+  private static void assertFound(Mutant faulty) {
+    PlantedBugsTest.assertFound(1, faulty, "Streams");
   }
 
   @Test
   void showingWhatIsNotCommittedIsFound() {
-    assertFound(
-        new StreamRules() {
-          @Override
-          public OpTime shown(OpTime stable, OpTime published) {
-            return published;
-          }
-        });
+    assertFound(PlantedFaults.showingWhatIsNotCommitted());
   }
 
   @Test
   void goingOnBehindAnEventThatDidNotFitIsFound() {
-    assertFound(
-        new StreamRules() {
-          @Override
-          public Doc reached(Doc last, Doc read) {
-            return read;
-          }
-        });
+    String full = "> batch.bytes()) {";
+    assertFound(Mutant.of(ChangeStream.class, full, full + "place = form.write(rows.place());"));
   }
 
   @Test
   void steppingOverAGapIsFound() {
     assertFound(
-        new StreamRules() {
-          @Override
-          public boolean refusesGap() {
-            return false;
-          }
-        });
+        Mutant.of(STREAM + "DiskEntries", "requireKept(at + 1);\n      cursor =", "cursor =")
+            .and(STREAM + "ChangeRows", "checked = !request.needsEntry()", "checked = true")
+            .and(
+                STREAM + "ChangeStreams",
+                "&& !rows.skipAheadIfUnchanged()",
+                "&& !rows.skipAheadIfUnchanged() && false"));
   }
 
   /** Some changes come after the first look and before the request has registered. */
   @Test
   void notLookingAgainBeforeWaitingIsFound() {
+    String field = "private boolean isEndDue;";
+    String look = "form = forms.apply(form);";
     assertFound(
-        new StreamRules() {
-          private int looks;
-
-          @Override
-          public boolean checksForChanges(boolean registered) {
-            return !registered && ++looks % 4 != 0;
-          }
-        });
+        Mutant.of(ChangeStream.class, field, field + "private static int looks;")
+            .and(ChangeStream.class, look, "if (registered || ++looks % 4 == 0) return 0;" + look));
   }
 
   @Test
@@ -105,13 +91,18 @@ class PlantedStreamBugsTest {
 
   @Test
   void keepingImagesOnThePrimaryOnlyIsFound() {
-    TransactionRules forgetful =
-        new TransactionRules() {
-          @Override
-          public boolean followersKeepImages() {
-            return false;
-          }
-        };
-    PlantedBugsTest.assertFound(Strategies.HONEST.transacting(reader -> forgetful), "Streams");
+    String applier = "io.tapdb.engine.write.Applier";
+    String field = "private final PreImages images;";
+    String apply = "applier.apply(writes[from], last);";
+    assertFound(
+        Mutant.of(applier, field, field + "boolean follows;")
+            .and(
+                applier,
+                "collection(), write.before())",
+                "collection(), follows ? null : write.before())")
+            .and(
+                "io.tapdb.engine.write.OplogBatch",
+                apply,
+                "applier.follows = true;" + apply + "applier.follows = false;"));
   }
 }

@@ -1,117 +1,74 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
-import io.tapdb.engine.write.TransactionRules;
+import static io.tapdb.sim.set.PlantedBugsTest.assertFound;
+
+import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.Transactions;
+import io.tapdb.replica.session.TransactionUse;
 import io.tapdb.sim.member.Strategies;
+import io.tapdb.sim.set.SetSimulation.Feature;
+import io.tapdb.testkit.Mutant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Goal: the simulator finds bugs in transactions. Method: one rule is broken in all members, as in
- * {@link PlantedBugsTest}.
+ * Goal: the simulator finds bugs in transactions. Method: one fault is planted in all members, as
+ * in {@link PlantedBugsTest}.
  */
 @Tag("release")
 class PlantedTransactionBugsTest {
-  private static void assertFound(long seed, TransactionRules rules, String... invariants) {
-    assertFound(seed, reader -> rules, invariants);
-  }
-
-  private static void assertFound(
-      long seed, Strategies.TransactionStrategy strategy, String... invariants) {
-    PlantedBugsTest.assertFound(seed, Strategies.HONEST.transacting(strategy), invariants);
-  }
+  private static final String WRITE = "io.tapdb.engine.write.";
 
   @Test
   void writesThatDoNotWaitForTransactionsAreFound() {
-    assertFound(
-        4,
-        new TransactionRules() {
-          @Override
-          public boolean othersWait() {
-            return false;
-          }
-        },
-        "Snapshots",
-        "Linearizability",
-        "Fault");
+    Mutant impatient =
+        Mutant.of(
+            WRITE + "TransactionWaits", "holder(job.planned.writes(), job.transaction)", "null");
+    assertFound(5, impatient, "Snapshots", "Linearizability", "Fault");
   }
 
   @Test
   void overwritingWhatHasChangedSinceTheBeginningIsFound() {
-    assertFound(
-        2,
-        new TransactionRules() {
-          @Override
-          public boolean comparesWithNewest() {
-            return false;
-          }
-        },
-        "Snapshots",
-        "Linearizability",
-        "Fault");
+    Mutant blind = Mutant.of(WRITE + "NewestState", "timestamp == since", "true");
+    assertFound(2, blind, "Snapshots", "Linearizability", "Fault");
   }
 
+  /** A commit is one event of the simulator, so the fault itself has to let a client in. */
   @Test
   void aCommitThatIsVisibleInPartsIsFound() {
-    assertFound(
-        1,
-        reader ->
-            new TransactionRules() {
-              @Override
-              public boolean publishesTogether() {
-                reader.run();
-                return false;
-              }
-            },
-        "Snapshots");
+    String step = "applier.apply(document.write(), at);";
+    String read = MidCommit.class.getName() + ".read();";
+    Mutant.of(WRITE + "PlanCommitter", step, step + read + "store.publish(at);")
+        .run(() -> assertFound(1, Strategies.HONEST.afterStart(MidCommit::watch), "Snapshots"));
   }
 
   @Test
   void forgettingThatASessionHasCommittedIsFound() {
-    assertFound(
-        1,
-        new TransactionRules() {
-          @Override
-          public boolean recordsCommit() {
-            return false;
-          }
-        },
-        "Snapshots");
+    Mutant forgetful =
+        Mutant.of(
+            WRITE + "Applier",
+            "session.record(store, mark, SessionHead.Change.commit(opTime));",
+            "");
+    assertFound(2, forgetful, "Snapshots");
   }
 
   @Test
   void answersOfAReplacedPrimaryAboutATransactionAreFound() {
-    TransactionRules trusting =
-        new TransactionRules() {
-          @Override
-          public boolean provesLeadership() {
-            return false;
-          }
-        };
-    PlantedBugsTest.assertFound(
-        18,
-        settings ->
-            settings
-                .with(SetSimulation.Feature.TWO_PRIMARIES)
-                .withStrategies(Strategies.HONEST.transacting(reader -> trusting)),
-        "Snapshots");
+    Mutant trusting =
+        Mutant.of(TransactionUse.class, "outcome.unknown(none());", "outcome.failed(none());");
+    assertFound(22, trusting, Feature.TWO_PRIMARIES, "Snapshots");
   }
 
   @Test
   void committingInALaterTermIsFound() {
-    TransactionRules lasting =
-        new TransactionRules() {
-          @Override
-          public boolean commitsInItsTerm() {
-            return false;
-          }
-        };
-    PlantedBugsTest.assertFound(
+    Mutant lasting =
+        Mutant.of(Transactions.class, "transaction.gate() != lane.gate()", "false")
+            .and(Transactions.class, "transaction.gate(),", "lane.gate(),");
+    assertFound(
         25,
-        settings ->
-            settings
-                .with(SetSimulation.Feature.RETURNING_PRIMARY)
-                .withStrategies(Strategies.HONEST.transacting(reader -> lasting)),
+        lasting,
+        Feature.RETURNING_PRIMARY,
         "Snapshots",
         "Linearizability",
         "Fault",
@@ -120,31 +77,19 @@ class PlantedTransactionBugsTest {
 
   @Test
   void aFollowerThatAppliesAPartIsFound() {
-    assertFound(
-        1,
-        new TransactionRules() {
-          @Override
-          public boolean applies(int operation) {
-            return operation == 0;
-          }
-        },
-        "Snapshots",
-        "EqualData",
-        "RollbackFilesKeepAll",
-        "Fault");
+    Mutant partial =
+        Mutant.of(
+            WRITE + "OplogBatch",
+            "all.addAll(entry.operations());",
+            "entry.operations().stream().limit(1).forEach(all::add);");
+    assertFound(1, partial, "Snapshots", "EqualData", "RollbackFilesKeepAll", "Fault");
   }
 
   @Test
   void indexesWithoutTheWritesOfATransactionAreFound() {
-    assertFound(
-        8,
-        new TransactionRules() {
-          @Override
-          public boolean derivesAgain() {
-            return false;
-          }
-        },
-        "Indexes",
-        "EqualData");
+    Mutant stale =
+        Mutant.of(
+            PlanBuilder.class, "!isSame(planned, present)", "!isSame(planned, present) && false");
+    assertFound(8, stale, "Indexes", "EqualData");
   }
 }

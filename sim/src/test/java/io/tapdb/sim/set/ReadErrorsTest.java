@@ -49,7 +49,9 @@ class ReadErrorsTest {
 
   private static void assertFound(Consumer<ReplicaNode> bug, String invariant) {
     PlantedBugsTest.assertFound(
-        settings -> withReadErrors(settings).withStrategies(Strategies.HONEST.afterStart(bug)),
+        settings ->
+            withReadErrors(settings)
+                .withStrategies(Strategies.HONEST.afterStart(member -> bug.accept(member.node()))),
         invariant);
   }
 }

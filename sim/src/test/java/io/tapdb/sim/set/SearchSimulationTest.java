@@ -3,10 +3,9 @@ package io.tapdb.sim.set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.engine.searchindex.IndexingRules;
-import io.tapdb.sim.member.Strategies;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.set.SetSimulation.Feature;
+import io.tapdb.testkit.Mutant;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,18 +31,11 @@ class SearchSimulationTest {
   @Test
   @Tag("release")
   void showingLaterVersionsToAnEarlierSnapshotIsFound() {
-    assertFound(
-        new IndexingRules() {
-          @Override
-          public boolean masksLaterVersions() {
-            return false;
-          }
-        });
-  }
-
-  private static void assertFound(IndexingRules rules) {
-    PlantedBugsTest.assertFound(
-        settings -> settings.with(Feature.SEARCH).withStrategies(Strategies.HONEST.with(rules)),
-        "SearchEqualsScan");
+    String overlay = "io.tapdb.engine.searchindex.Overlay";
+    Mutant faulty =
+        Mutant.of(overlay, "upTo = Math.max(watermarks.newest(), at)", "upTo = at")
+            // the member's own check would stop it first
+            .and(overlay, "!Invariant.THOROUGH || from == null", "true");
+    PlantedBugsTest.assertFound(1, faulty, Feature.SEARCH, "SearchEqualsScan");
   }
 }

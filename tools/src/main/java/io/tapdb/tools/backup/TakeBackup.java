@@ -3,7 +3,6 @@ package io.tapdb.tools.backup;
 
 import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.BackupPorts;
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.backup.client.BackupRun;
 import io.tapdb.backup.client.KeepRule;
 import io.tapdb.backup.client.OplogArchiver;
@@ -35,7 +34,7 @@ public final class TakeBackup {
   private final Terminal terminal;
   private KeepRule keep = KeepRule.of(0);
   private boolean fullSpeed;
-  private BackupRules rules = BackupRules.SOUND;
+  private boolean searchFiles = true;
 
   public TakeBackup(Place dir, Terminal terminal) {
     this.dir = dir;
@@ -56,7 +55,7 @@ public final class TakeBackup {
 
   /** Sets whether backups have the files of search indexes. */
   TakeBackup withSearchFiles(boolean wanted) {
-    rules = wanted ? BackupRules.SOUND : BackupRules.WITHOUT_SEARCH_FILES;
+    searchFiles = wanted;
     return this;
   }
 
@@ -75,6 +74,7 @@ public final class TakeBackup {
             new BackupRun(ports, address, partial, report)
                 .keeping(keep)
                 .atFullSpeed(fullSpeed)
+                .withSearchFiles(searchFiles)
                 .start());
   }
 
@@ -90,7 +90,8 @@ public final class TakeBackup {
         peers,
         report,
         ports -> {
-          OplogArchiver archiver = new OplogArchiver(ports, address, limits, report);
+          OplogArchiver archiver =
+              new OplogArchiver(ports, address, limits, report).withSearchFiles(searchFiles);
           Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(archiver, ports, report)));
           archiver.start();
         });
@@ -113,7 +114,7 @@ public final class TakeBackup {
     // one thread for the timer, and one for a listing
     WorkerPool workers = new WorkerPool(2, Integer.MAX_VALUE, report.end::completeExceptionally);
     try {
-      start.accept(new BackupPorts(peers, loop, workers, new SystemClock(), directory, rules));
+      start.accept(new BackupPorts(peers, loop, workers, new SystemClock(), directory));
       return report.end.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof TapdbException why) {

@@ -3,10 +3,12 @@ package io.tapdb.tools.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.replica.data.Damage;
 import io.tapdb.server.RawClient;
 import io.tapdb.server.RunningServer;
+import io.tapdb.testkit.Mutant;
+import io.tapdb.tools.Main;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -85,20 +87,38 @@ class DamagedSourceTest {
     Files.write(file, sound);
   }
 
+  /** In a JVM of its own, because gRPC has one registry for all copies of the tool's classes. */
+  private void backUpWithoutVerifying() throws IOException, InterruptedException {
+    Path classes = directory.resolve("faulty");
+    Mutant.of(
+            "io.tapdb.backup.client.FileFetch",
+            "checks.add(disk.verify(file, false), failure -> fetchedWasVerified(file, failure));",
+            "")
+        .writeTo(classes);
+    Process tool =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classes + File.pathSeparator + System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "backup",
+                Nodes.uri(node),
+                "--dir",
+                backups.toString(),
+                "--full-speed")
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(tool.waitFor()).as(output).isZero();
+  }
+
   @Test
-  void damageThatAnEarlierVersionHasBackedUpIsFoundAndNotBuiltOn() throws IOException {
+  void damageThatAnEarlierVersionHasBackedUpIsFoundAndNotBuiltOn()
+      throws IOException, InterruptedException {
     Path file = largest("base", ".sst");
     flip(file, 100);
-    BackupRules earlier =
-        new BackupRules() {
-          @Override
-          public boolean verifiesFiles() {
-            return false;
-          }
-        };
-    try (WatchedBackup backup = new WatchedBackup(node, backups, earlier)) {
-      backup.take(() -> {});
-    }
+    backUpWithoutVerifying();
     String[] expected = {file.getFileName().toString(), "already when it was backed up"};
     assertThat(Tool.fails(1, "restore", "--dir", backups, "--check")).contains(expected);
     assertThat(Tool.fails(1, "restore", "--dir", backups, "--dbpath", directory.resolve("new")))

@@ -4,7 +4,6 @@ package io.tapdb.tools.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.backup.client.BackupPorts;
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.backup.client.BackupRun;
 import io.tapdb.backup.client.OplogArchiver;
 import io.tapdb.backup.source.BackupManifest;
@@ -31,10 +30,6 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
   private volatile long reachedMillis;
 
   WatchedBackup(RunningServer node, Path dir) throws IOException {
-    this(node, dir, BackupRules.SOUND);
-  }
-
-  WatchedBackup(RunningServer node, Path dir, BackupRules rules) throws IOException {
     source = CommandLine.populateCommand(new Remote(), Nodes.uri(node)).connect();
     ports =
         new BackupPorts(
@@ -42,8 +37,7 @@ final class WatchedBackup implements OplogArchiver.Listener, AutoCloseable {
             loop,
             loop,
             new SystemClock(),
-            DirectoryDisk.writable(dir, warning -> {}),
-            rules);
+            DirectoryDisk.writable(dir, warning -> {}));
   }
 
   /** Takes a backup, and runs that after it has begun and before it fetches anything. */

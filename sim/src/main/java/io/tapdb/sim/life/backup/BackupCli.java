@@ -5,7 +5,6 @@ import io.tapdb.backup.client.BackupCheck;
 import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.BackupDisk;
 import io.tapdb.backup.client.BackupPorts;
-import io.tapdb.backup.client.BackupRules;
 import io.tapdb.backup.client.BackupRun;
 import io.tapdb.backup.client.KeepRule;
 import io.tapdb.backup.client.OplogArchiver;
@@ -130,7 +129,7 @@ public final class BackupCli {
 
   /** Starts {@code backup --keep}. */
   void backUp(Source source, int keep, Output output) {
-    BackupPorts ports = commands.launch(directory, BackupRules.SOUND);
+    BackupPorts ports = commands.launch(directory);
     new BackupRun(ports, address(source), Doc.EMPTY, new Printer(commands, output))
         .keeping(keep)
         .start();
@@ -141,7 +140,7 @@ public final class BackupCli {
     OplogArchiver.Limits limits =
         new OplogArchiver.Limits(KeepRule.of(keep), SEGMENT_BYTES, minLogBytes)
             .gathering(FOLLOW_INTERVAL_MILLIS);
-    BackupPorts ports = followers.launch(directory, BackupRules.SOUND);
+    BackupPorts ports = followers.launch(directory);
     new OplogArchiver(ports, address(source), limits, new Printer(followers, output)).start();
   }
 
