@@ -87,6 +87,15 @@ class TicketQueueTest {
   }
 
   @Test
+  void aNewWriteQueuesBehindOthersEvenIfThereIsATicket() {
+    TicketQueue<String> queue = new TicketQueue<>(9, pool(0));
+    queue.admit("early", 0);
+    queue.change(pool -> pool.set(1, 1));
+    assertThat(queue.admit("late", 1)).isEqualTo(Admission.WAITING);
+    assertThat(queue.refill(pool -> pool, 1)).containsExactly("early");
+  }
+
+  @Test
   void aWriteThatIsGivenUpTakesNoTicket() {
     TicketQueue<String> queue = new TicketQueue<>(9, pool(0));
     queue.admit("a", 0);

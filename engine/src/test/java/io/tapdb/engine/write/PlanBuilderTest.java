@@ -72,6 +72,21 @@ class PlanBuilderTest {
   }
 
   @Test
+  void aKeyThatThePlanHasAddedAndTakenAwayIsFreeAgain() {
+    scene.insert("{_id: 1, k: 1}");
+    WritePlan plan =
+        plan(
+            (builder, collection) -> {
+              builder.update(collection, 1, doc("{_id: 1, k: 1}"), doc("{_id: 1, k: 5}"), null);
+              refused(() -> builder.insert(collection, doc("{_id: 2, k: 5}")));
+              builder.update(collection, 1, doc("{_id: 1, k: 5}"), doc("{_id: 1, k: 6}"), null);
+              builder.insert(collection, doc("{_id: 2, k: 5}"));
+              refused(() -> builder.insert(collection, doc("{_id: 3, k: 5}")));
+            });
+    assertThat(plan.steps()).hasSize(3);
+  }
+
+  @Test
   void aRefusedStepLeavesThePlanAsItWas() {
     scene.insert("{_id: 1, k: 1}");
     scene.insert("{_id: 2, k: 2}");
