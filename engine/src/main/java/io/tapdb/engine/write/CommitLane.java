@@ -124,15 +124,11 @@ public final class CommitLane implements Writer {
       WriteListener<R> listener) {
     PlanMemory memory = waiting.memoryFor(task.operation());
     WriteJob<R> job = WriteJob.of(task, transaction, gate, memory, listener);
-    try (ReadView view = view(gate)) {
-      if (memoryOnly) {
-        view.snapshot().memoryOnly();
-      }
-      job.plan(view);
+    try {
+      long read = plan(job, memoryOnly);
       if (job.planned.writes().isEmpty()) {
         task.operation().planned();
-        job.committed(
-            planCommitter.durabilityTarget(new OpTime(view.timestamp(), store.published().term())));
+        job.committed(planCommitter.durabilityTarget(new OpTime(read, store.published().term())));
         return;
       }
     } catch (TapdbException refused) {
@@ -153,9 +149,16 @@ public final class CommitLane implements Writer {
     longWrites.submit(job);
   }
 
-  private ReadView view(WriteGate gate) {
-    gate.check();
-    return catalogs.readView(store.open());
+  /** Returns the timestamp of the plan's snapshot, which is closed before anybody is answered. */
+  private long plan(WriteJob<?> job, boolean memoryOnly) {
+    job.gate.check();
+    try (ReadView view = catalogs.readView(store.open())) {
+      if (memoryOnly) {
+        view.snapshot().memoryOnly();
+      }
+      job.plan(view);
+      return view.timestamp();
+    }
   }
 
   /** Runs some work on the lane, between two writes. */

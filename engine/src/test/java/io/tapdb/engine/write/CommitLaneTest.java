@@ -60,6 +60,22 @@ class CommitLaneTest {
     assertThat(scene.log).hasSize(logged);
   }
 
+  /** Whoever is answered may close the store, or go on for long. */
+  @Test
+  void aPlanThatWritesNothingIsAnsweredAfterItsSnapshotIsClosed() {
+    List<String> answers = new ArrayList<>();
+    scene.lane.submit(
+        view -> new WriteTask.Planned<>(PlanBuilder.nothing(view), "seen"),
+        false,
+        WriteListener.<String>of(
+            (answer, at) -> {
+              scene.store.checkNoLeaks();
+              answers.add(answer);
+            },
+            failure -> answers.add(failure.toString())));
+    assertThat(answers).containsExactly("seen");
+  }
+
   @Test
   void aRefusedPlanIsReportedAndNothingIsLogged() {
     scene.insert("{_id: 1, k: 1}");
