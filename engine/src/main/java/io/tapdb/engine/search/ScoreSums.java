@@ -2,6 +2,7 @@
 package io.tapdb.engine.search;
 
 import java.util.Arrays;
+import java.util.OptionalDouble;
 
 /** A sum for each of many records, without an object for each. Record ids are never 0. */
 final class ScoreSums {
@@ -21,8 +22,16 @@ final class ScoreSums {
     sums[slot] += score;
   }
 
-  double get(long recordId) {
-    return sums[slot(recordId)];
+  /** Adds a score that cannot be read, which makes the sum of that record unknown for good. */
+  void addUnknown(long recordId) {
+    add(recordId, Double.NaN);
+  }
+
+  /** Empty if the record has no sum, or an unknown one. */
+  OptionalDouble get(long recordId) {
+    int slot = slot(recordId);
+    boolean isKnown = ids[slot] != 0 && !Double.isNaN(sums[slot]);
+    return isKnown ? OptionalDouble.of(sums[slot]) : OptionalDouble.empty();
   }
 
   private int slot(long recordId) {

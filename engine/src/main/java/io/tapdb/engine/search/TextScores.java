@@ -15,8 +15,9 @@ import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.plan.Stage;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.PrimitiveIterator;
-import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 
 /**
  * Returns the documents that have any of the terms, each with its score.
@@ -63,11 +64,15 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
   private static final class Scoring extends Stage {
     private final TextScores node;
     private final ScanContext context;
-    private ScoreSums sums;
+    private boolean hasBegun;
 
-    /** Gives the records with any of the terms, and then 0; null until they are found. */
-    private LongSupplier records;
+    /** The records with any of the terms that have not been returned yet. */
+    private PrimitiveIterator.OfLong records = LongStream.empty().iterator();
 
+    /** Stays empty if the sums take too much memory. */
+    private ScoreSums sums = new ScoreSums();
+
+    /** The timestamp of the snapshot for which the sums hold. */
     private long summedAt;
 
     Scoring(TextScores node, ScanContext context) {
@@ -78,13 +83,20 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
 
     @Override
     protected boolean advance(Row row) {
-      if (records == null) {
+      if (!hasBegun) {
         context.inOneSnapshot(() -> sum(row));
+        hasBegun = true;
       }
-      while (nextRecord(row)) {
+      while (records.hasNext()) {
+        row.recordId = records.nextLong();
+        context.tick();
         stats.docsExamined++;
         Doc document = context.document(row.recordId);
-        double score = document == null ? 0 : score(row.recordId, document);
+        if (document == null) {
+          continue;
+        }
+        double score = score(row.recordId, document);
+        // a document that has lost all terms meanwhile scores nothing
         if (score > 0) {
           row.index = null;
           row.key = null;
@@ -102,7 +114,7 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
       for (String term : node.search.indexTerms()) {
         try (Stage keys = node.bounds.withTerms(node.termAt, List.of(term)).scan().open(context)) {
           while (fits && keys.next(row)) {
-            all.add(row.recordId, scoreInKey(row));
+            addKey(row, all);
             long bytes = (long) all.size() * SUM_BYTES;
             fits = bytes <= node.memoryBytes && memory(context).tryResize(bytes);
           }
@@ -116,44 +128,35 @@ record TextScores(TextSearch search, FieldBounds bounds, int termAt, long memory
       }
       sums = all;
       long[] recordIds = all.recordIds();
-      PrimitiveIterator.OfLong each = Arrays.stream(recordIds).iterator();
-      records = () -> each.hasNext() ? each.nextLong() : 0;
+      records = Arrays.stream(recordIds).iterator();
       memory(context).resize(all.heldBytes() + (long) Long.BYTES * recordIds.length);
     }
 
+    /** Finds the records without their scores. */
     private void collect(Row row) {
       RecordIdSet all = new RecordIdSet(memory(context));
       while (input().next(row)) {
         all.add(row.recordId);
       }
-      records = all.ascending();
+      records = LongStream.generate(all.ascending()).takeWhile(id -> id != 0).iterator();
     }
 
-    /** NaN if the key cannot be read. */
-    private double scoreInKey(Row row) {
+    private void addKey(Row row, ScoreSums all) {
       if (!KeyReader.canRestore(row.types)) {
-        return Double.NaN;
+        all.addUnknown(row.recordId);
+        return;
       }
       KeyReader values = new KeyReader(row.key, row.types);
       for (int i = 0; i <= node.termAt; i++) {
         values.next(row.index.fields().get(i).descending());
       }
-      return Numbers.toDouble(values.next(false));
-    }
-
-    private boolean nextRecord(Row row) {
-      row.recordId = records.getAsLong();
-      if (row.recordId == 0) {
-        return false;
-      }
-      context.tick();
-      return true;
+      all.add(row.recordId, Numbers.toDouble(values.next(false)));
     }
 
     private double score(long recordId, Doc document) {
-      double sum =
-          sums != null && context.timestamp() == summedAt ? sums.get(recordId) : Double.NaN;
-      return Double.isNaN(sum) ? node.search.score(document) : sum;
+      OptionalDouble sum =
+          context.timestamp() == summedAt ? sums.get(recordId) : OptionalDouble.empty();
+      return sum.orElseGet(() -> node.search.score(document));
     }
   }
 }
