@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Signals that this member has applied the oplog up to a timestamp, or also knows that it is
- * committed up to there. Thread-safe.
+ * Lets requests wait until this member has reached a timestamp of the oplog, without a thread.
+ * Thread-safe.
+ *
+ * <p>There are two marks to wait for. Up to the first, entries are applied. Up to the second, they
+ * are applied and also known to be committed. Whoever moves a mark runs the callbacks that it has
+ * passed, outside the lock.
  */
 public final class TimeSignals {
   private record Waiter(long timestamp, Runnable callback) {}
@@ -18,52 +22,59 @@ public final class TimeSignals {
       (a, b) -> Long.compareUnsigned(a.timestamp(), b.timestamp());
 
   private final Progress progress;
-  private final PriorityQueue<Waiter> applied = new PriorityQueue<>(ORDER);
-  private final PriorityQueue<Waiter> committed = new PriorityQueue<>(ORDER);
-  private volatile boolean empty = true;
+  private final PriorityQueue<Waiter> awaitingApplied = new PriorityQueue<>(ORDER);
+  private final PriorityQueue<Waiter> awaitingCommitted = new PriorityQueue<>(ORDER);
+
+  /** False lets a write pass without the lock. It may stay true after a wait was cancelled. */
+  private volatile boolean mayHaveWaiters;
 
   public TimeSignals(Progress progress) {
     this.progress = progress;
-    progress.onMoved(this::moved);
-    progress.onAppended(this::moved);
+    progress.onMoved(this::wakeReached);
+    progress.onAppended(this::wakeReached);
   }
 
   /** Comes when readers see everything up to the timestamp. */
   public Signal applied(long timestamp) {
-    return callback -> await(applied, new Waiter(timestamp, callback));
+    return callback -> await(awaitingApplied, new Waiter(timestamp, callback));
   }
 
   /** Comes when everything up to the timestamp is also committed. */
   public Signal committed(long timestamp) {
-    return callback -> await(committed, new Waiter(timestamp, callback));
+    return callback -> await(awaitingCommitted, new Waiter(timestamp, callback));
   }
 
   /** Comes when more is committed than now, or everything up to the timestamp. */
   Signal committedTowards(long timestamp) {
-    return committed(Math.min(timestamp, Math.min(appliedTo(), committedTo()) + 1));
+    return committed(earlier(timestamp, appliedAndCommittedTo() + 1));
   }
 
   /** Whether everything up to the timestamp has been applied and is committed. */
   public boolean isCommitted(long timestamp) {
-    return Long.compareUnsigned(timestamp, appliedTo()) <= 0
-        && Long.compareUnsigned(timestamp, committedTo()) <= 0;
+    return Long.compareUnsigned(timestamp, appliedAndCommittedTo()) <= 0;
   }
 
   private long appliedTo() {
     return progress.own().applied().opTime().timestamp();
   }
 
-  private long committedTo() {
-    return progress.committed().opTime().timestamp();
+  /** A secondary can know of a commit point that it has not applied yet. */
+  private long appliedAndCommittedTo() {
+    return earlier(appliedTo(), progress.committed().opTime().timestamp());
   }
 
+  private static long earlier(long one, long other) {
+    return Long.compareUnsigned(one, other) < 0 ? one : other;
+  }
+
+  /** Adds a waiter, and returns what cancels its wait. */
   private Runnable await(PriorityQueue<Waiter> queue, Waiter waiter) {
     synchronized (this) {
       queue.add(waiter);
-      empty = false;
+      mayHaveWaiters = true;
     }
-    // it may have come just before
-    moved();
+    // the mark may have passed the timestamp before the waiter was added
+    wakeReached();
     return () -> {
       synchronized (this) {
         queue.remove(waiter);
@@ -71,18 +82,17 @@ public final class TimeSignals {
     };
   }
 
-  private void moved() {
-    if (empty) {
+  private void wakeReached() {
+    if (!mayHaveWaiters) {
       return;
     }
     long appliedTo = appliedTo();
-    long committedTo = committedTo();
+    long committedTo = appliedAndCommittedTo();
     List<Waiter> reached = new ArrayList<>();
     synchronized (this) {
-      take(applied, appliedTo, reached);
-      boolean behind = Long.compareUnsigned(appliedTo, committedTo) < 0;
-      take(committed, behind ? appliedTo : committedTo, reached);
-      empty = applied.isEmpty() && committed.isEmpty();
+      take(awaitingApplied, appliedTo, reached);
+      take(awaitingCommitted, committedTo, reached);
+      mayHaveWaiters = !awaitingApplied.isEmpty() || !awaitingCommitted.isEmpty();
     }
     reached.forEach(waiter -> waiter.callback().run());
   }
