@@ -15,14 +15,15 @@ import java.util.random.RandomGenerator;
 
 /**
  * One run of nodes that have a list of members and no operator. They start in any order, and the
- * founder is struck in the act. Then disks are lost while the last sure copy of the data is out of
- * reach, and at last the list grows. After each part the faults end, and all have to be voters of
- * one set with the same log.
+ * founder crashes or loses its disk before it is elected. Then disks are lost while the last sure
+ * copy of the data is out of reach, and at last the list grows. After each part the faults end, and
+ * all have to be voters of one set with the same log.
  */
 public final class FormingSimulation {
   private static final int FAULTS = 20;
   private static final long FAULT_MILLIS = 2000;
   private static final long RECOVERY_MILLIS = 180_000;
+  private static final long MAX_DELAY_MICROS = 2_400_000;
 
   private final FormingWorld world;
   private final List<SimMember> hosts;
@@ -45,7 +46,7 @@ public final class FormingSimulation {
     try {
       world.add(members);
       FormingSimulation simulation = new FormingSimulation(world);
-      simulation.found();
+      simulation.formTheSet();
       simulation.loseDisks();
       simulation.grow();
     } catch (Violation violation) {
@@ -64,30 +65,33 @@ public final class FormingSimulation {
         world.trace.hash());
   }
 
-  private void found() throws IOException {
+  /** The first part: the nodes found a set under faults, and its founder fails. */
+  private void formTheSet() throws IOException {
     BooleanSupplier hasBegun = () -> hosts.stream().anyMatch(FormingSimulation::hasData);
     disturb(hosts, hasBegun);
     world.heal();
     await("nobody founds the set", hasBegun);
-    strike(hosts.stream().filter(FormingSimulation::hasData).findFirst().orElseThrow());
+    crashOrWipeFounder(hosts.stream().filter(FormingSimulation::hasData).findFirst().orElseThrow());
     disturb(hosts, () -> false);
     world.heal();
-    await("the set does not form", () -> isWhole() || isHollow());
-    if (isHollow()) {
-      // as the log advises
+    await("the set does not form", () -> areAllVotersWithOneLog() || isConfiguredWithoutData());
+    if (isConfiguredWithoutData()) {
+      // no member can go on, and their logs advise the operator to empty all directories
       hosts.forEach(world::wipe);
     }
-    recover();
+    healAndAwaitOneSet();
   }
 
   /** Stops the founder before it is elected, while its configuration is slow to be installed. */
-  private void strike(SimMember founder) throws IOException {
+  private void crashOrWipeFounder(SimMember founder) throws IOException {
     for (SimMember host : hosts) {
       if (host != founder) {
-        world.network.slow(host.place(), host.place(), random.nextLong(2_400_000));
+        world.network.slow(host.place(), host.place(), random.nextLong(MAX_DELAY_MICROS));
       }
     }
-    world.runUntil(random.nextLong(1L << random.nextInt(10)), () -> founder.view().term() > 0);
+    // up to half a second, and more often a short time
+    long millis = random.nextLong(1L << random.nextInt(10));
+    world.runUntil(millis, () -> founder.view().term() > 0);
     if (random.nextBoolean()) {
       world.wipe(founder);
     } else {
@@ -96,6 +100,7 @@ public final class FormingSimulation {
     world.revive(founder);
   }
 
+  /** The second part: one member keeps its data but is out of reach, while others lose theirs. */
   private void loseDisks() throws IOException {
     SimMember keeper = world.any(hosts);
     List<SimMember> others = hosts.stream().filter(host -> host != keeper).toList();
@@ -107,26 +112,28 @@ public final class FormingSimulation {
     } else {
       world.isolate(keeper);
     }
-    boolean all = random.nextBoolean();
+    boolean wipesAll = random.nextBoolean();
     for (SimMember host : others) {
-      if (all || random.nextBoolean()) {
+      if (wipesAll || random.nextBoolean()) {
         world.wipe(host);
       }
     }
     OpTime committed = keeper.log().durable();
     disturb(others, () -> false);
-    recover();
+    healAndAwaitOneSet();
     if (!keeper.log().has(committed)) {
       throw world.violation("Durability", "the set has lost the entry " + committed, null);
     }
   }
 
+  /** The third part: two more nodes are listed, and join under faults. */
   private void grow() throws IOException {
     world.add(2);
     disturb(hosts, () -> false);
-    recover();
+    healAndAwaitOneSet();
   }
 
+  /** Injects a series of random faults, which ends early if the condition holds. */
   private void disturb(List<SimMember> among, BooleanSupplier until) throws IOException {
     for (int i = 0; i < FAULTS && !until.getAsBoolean(); i++) {
       world.disturb(among);
@@ -134,9 +141,9 @@ public final class FormingSimulation {
     }
   }
 
-  private void recover() throws IOException {
+  private void healAndAwaitOneSet() throws IOException {
     world.heal();
-    await("the set does not become whole", this::isWhole);
+    await("the set does not become whole", this::areAllVotersWithOneLog);
   }
 
   private void await(String otherwise, BooleanSupplier condition) {
@@ -153,11 +160,11 @@ public final class FormingSimulation {
   }
 
   /** The founder has lost its disk after others had its configuration, and before any had more. */
-  private boolean isHollow() {
+  private boolean isConfiguredWithoutData() {
     return hosts.stream().allMatch(host -> host.view().config().isPresent() && !hasData(host));
   }
 
-  private boolean isWhole() {
+  private boolean areAllVotersWithOneLog() {
     SimMember primary =
         hosts.stream().filter(host -> host.view().isWritable()).findFirst().orElse(null);
     return primary != null

@@ -12,6 +12,10 @@ import java.util.Map;
 /**
  * Compares what streams show with the committed log: between two places, wherever they were given
  * out, a stream shows each committed change in its scope once, in order, and nothing else.
+ *
+ * <p>A place is the text of a resume token, and places compare as texts; see {@link Places}. A
+ * method named {@code problem...} returns the end of a sentence about the stream, or null if all is
+ * well.
  */
 final class StreamIsHistory {
   private final ChangeHistory history;
@@ -26,8 +30,8 @@ final class StreamIsHistory {
    *
    * @param who describes the stream
    * @param from the place that the client had before
-   * @param news changes up to this place may be missing, since they happened before the stream was
-   *     opened; null for a stream that was resumed
+   * @param openedAt changes up to this place may be missing, since they happened before the stream
+   *     was opened; null for a stream that was resumed
    * @param to the place that came with the reply
    * @param imagesFrom the timestamp from which on the member must have images
    */
@@ -35,7 +39,7 @@ final class StreamIsHistory {
       String who,
       Scope scope,
       String from,
-      String news,
+      String openedAt,
       List<Doc> events,
       String to,
       long imagesFrom) {}
@@ -47,21 +51,20 @@ final class StreamIsHistory {
 
   /** Checks a reply. */
   void shown(Batch batch) {
-    String problem = problemWith(batch);
+    String problem = problemInBatch(batch);
     if (problem != null) {
       problems.add(batch.who() + " of " + batch.scope() + " after " + batch.from() + problem);
     }
   }
 
-  private String problemWith(Batch batch) {
+  private String problemInBatch(Batch batch) {
     String last = batch.events().isEmpty() ? batch.from() : token(batch.events().getLast());
+    String end = last.compareTo(batch.to()) > 0 ? last : batch.to();
     Deque<Map.Entry<String, CommittedChange>> expected =
-        new ArrayDeque<>(
-            history.between(
-                batch.scope(), begin(batch), last.compareTo(batch.to()) > 0 ? last : batch.to()));
+        new ArrayDeque<>(history.between(batch.scope(), begin(batch), end));
     String previous = batch.from();
     for (Doc event : batch.events()) {
-      String problem = problemWith(event, previous, expected, batch.imagesFrom());
+      String problem = problemInOrder(event, previous, expected, batch.imagesFrom());
       if (problem != null) {
         return problem;
       }
@@ -81,14 +84,17 @@ final class StreamIsHistory {
 
   /** The place after which a stream has to show everything. */
   private static String begin(Batch batch) {
-    if (batch.news() == null || batch.from().compareTo(batch.news()) >= 0) {
+    if (batch.openedAt() == null || batch.from().compareTo(batch.openedAt()) >= 0) {
       return batch.from();
     }
+    // older changes may be shown too, but then without a gap
     String first = batch.events().isEmpty() ? null : token(batch.events().getFirst());
-    return first == null || first.compareTo(batch.news()) > 0 ? batch.news() : Places.before(first);
+    boolean showsOlder = first != null && first.compareTo(batch.openedAt()) <= 0;
+    return showsOlder ? Places.before(first) : batch.openedAt();
   }
 
-  private String problemWith(
+  /** Checks that an event is the next expected one, which it removes. */
+  private String problemInOrder(
       Doc event,
       String previous,
       Deque<Map.Entry<String, CommittedChange>> expected,
@@ -112,10 +118,11 @@ final class StreamIsHistory {
     if (!type.equals(event.get("operationType").string())) {
       return " is shown " + describe(event) + " instead of " + type;
     }
-    return end ? null : problemWith(event, next.getValue(), imagesFrom);
+    return end ? null : problemInContent(event, next.getValue(), imagesFrom);
   }
 
-  private static String problemWith(Doc event, CommittedChange change, long imagesFrom) {
+  /** Compares the namespace, key and images of an event with those of its change. */
+  private static String problemInContent(Doc event, CommittedChange change, long imagesFrom) {
     Doc name = event.get("ns").doc();
     String namespace =
         name.get("db").string() + "." + (name.has("coll") ? name.get("coll").string() : "");
@@ -124,14 +131,14 @@ final class StreamIsHistory {
     if (!namespace.equals(change.namespace()) || !id.equals(change.id())) {
       return " is shown " + describe(event) + " instead of " + change;
     }
-    boolean isOld = Long.compareUnsigned(Places.timestamp(change.token()), imagesFrom) < 0;
+    boolean mayBeGone = Long.compareUnsigned(Places.timestamp(change.token()), imagesFrom) < 0;
     Value before = event.get("fullDocumentBeforeChange");
-    if (!isImage(before, change.before(), isOld)) {
+    if (!isImage(before, change.before(), mayBeGone)) {
       return " is shown " + before + " before " + change + " instead of " + change.before();
     }
     Value after = event.get("fullDocument");
     boolean known = change.after() != null;
-    return known && !isImage(after, change.after(), isOld)
+    return known && !isImage(after, change.after(), mayBeGone)
         ? " is shown " + after + " after " + change + " instead of " + change.after()
         : null;
   }
@@ -143,16 +150,17 @@ final class StreamIsHistory {
   }
 
   /**
-   * Checks the reply that a place is no longer in the log.
+   * Checks the reply that a place is no longer in the log. It is wrong if the log has that place,
+   * or if the member can know that the collection has not changed since.
    *
    * @param first the timestamp of the first entry that the member has
-   * @param isLevel whether the member has no entries but committed ones
+   * @param hasOnlyCommitted whether the member has no entries but committed ones
    */
-  void lost(String who, Scope scope, String from, long first, boolean isLevel) {
+  void lost(String who, Scope scope, String from, long first, boolean hasOnlyCommitted) {
     long place = Places.timestamp(from);
     if (Long.compareUnsigned(first, place) <= 0) {
       problems.add(who + " of " + scope + " has lost " + from + ", and the log begins at " + first);
-    } else if (isLevel
+    } else if (hasOnlyCommitted
         && scope.collection() != null
         && history.between(scope, from, Places.behind(place)).isEmpty()
         && history.isUnchangedSince(scope.namespace(), place)) {

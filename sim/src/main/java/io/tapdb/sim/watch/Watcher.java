@@ -38,7 +38,7 @@ public final class Watcher {
   private String place;
 
   /** Changes up to there are older than the stream; null if it was resumed. */
-  private String news;
+  private String openedAt;
 
   /** The places behind the events of the last batch. */
   private final List<String> events = new ArrayList<>();
@@ -121,7 +121,7 @@ public final class Watcher {
     } else if (WatchWorld.isOk(reply)) {
       if (from != null) {
         countResumption(next != host);
-        news = null;
+        openedAt = null;
       } else {
         // what was written after the request arrived may be in the first batch already
         List<Doc> first = reply.get("cursor").doc().get("firstBatch").doc().documents();
@@ -129,7 +129,7 @@ public final class Watcher {
             first.isEmpty()
                 ? StreamRequests.place(reply)
                 : Places.before(StreamIsHistory.token(first.getFirst()));
-        news = Places.behind(member.log().last().timestamp());
+        openedAt = Places.behind(member.log().last().timestamp());
       }
       host = next;
       take(reply, "firstBatch");
@@ -197,7 +197,7 @@ public final class Watcher {
         member.isRunning() ? Math.max(member.log().first().timestamp(), copied) : Long.MAX_VALUE;
     book.shown(
         new StreamIsHistory.Batch(
-            this + " on " + member, scope, place, news, shown, next, imagesFrom));
+            this + " on " + member, scope, place, openedAt, shown, next, imagesFrom));
     place = next;
     events.clear();
     shown.forEach(event -> events.add(StreamIsHistory.token(event)));
