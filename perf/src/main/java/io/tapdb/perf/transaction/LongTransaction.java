@@ -12,11 +12,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.bson.Document;
 
-/** A transaction that stays open for minutes while other clients write as fast as they can. */
+/**
+ * Measures what a transaction costs that stays open for minutes, while other clients write as fast
+ * as they can: how long a conflicting write waits, and how much memory and disk space it holds.
+ */
 final class LongTransaction {
   private static final String COLLECTION = "long";
   private static final Document CHANGE = new Document("$set", new Document("changed", true));
@@ -28,8 +32,17 @@ final class LongTransaction {
 
   private static final int FLUSH_SECONDS = 2;
 
-  /** With a heap of 1 GB. */
+  /** The size of a memtable with a heap of 1 GB, and the most that a transaction may hold. */
   private static final int MEMTABLE_MEGABYTES = 64;
+
+  /** The ids of the documents that the open transactions change. */
+  private static final int UNDISTURBED = 1;
+
+  private static final int CONTESTED = 2;
+  private static final int PINNING = 3;
+
+  /** What a member holds once it has flushed. */
+  private record Footprint(long heapBytes, long scratchBytes) {}
 
   private final TestCluster set;
   private final TapClient client;
@@ -41,29 +54,33 @@ final class LongTransaction {
     this.client = client;
     this.report = report;
     this.load = new UpdateLoad(client, "busy");
-    for (int id = 1; id <= 3; id++) {
+    for (int id : List.of(UNDISTURBED, CONTESTED, PINNING)) {
       client.database().collection(COLLECTION).insertOne(new Document("_id", id));
     }
   }
 
-  private CommandTransaction change(int id) {
+  private CommandTransaction beginChanging(int id) {
     CommandTransaction transaction = new CommandSession(client).begin();
     boolean unused = transaction.update(COLLECTION, new Document("_id", id), CHANGE);
     return transaction;
   }
 
-  /** One that nobody meets commits after this time; one that a write meets gives way. */
+  /**
+   * Keeps two transactions open beyond their lifetime limit. The one whose document nobody else
+   * writes still commits after this time; the other is aborted as soon as a write needs its
+   * document.
+   */
   void outlive(double seconds) {
-    CommandTransaction alone = change(1);
-    CommandTransaction unused = change(2);
+    CommandTransaction undisturbed = beginChanging(UNDISTURBED);
+    CommandTransaction unused = beginChanging(CONTESTED);
     double waited;
     try (BusyClients busy = new BusyClients(WRITERS, () -> load.alone(1))) {
       busy.runFor(LIMIT_SECONDS);
       long from = System.nanoTime();
-      client.database().collection(COLLECTION).updateOne(new Document("_id", 2), CHANGE);
+      client.database().collection(COLLECTION).updateOne(new Document("_id", CONTESTED), CHANGE);
       waited = (System.nanoTime() - from) / 1e9;
       busy.runFor(Math.max(0, seconds - LIMIT_SECONDS));
-      alone.commit();
+      undisturbed.commit();
     }
     String took = String.format(Locale.ROOT, "commits after %.0f s", seconds);
     report.targets().condition("a transaction that nobody meets", true, took);
@@ -72,30 +89,30 @@ final class LongTransaction {
         .atMost("a write that meets a transaction of 61 s waits at most", 1, waited, " s");
   }
 
-  /** The memory and disk space of the primary that an open transaction holds. */
+  /** Measures how much the primary's heap and scratch space grow while a transaction is open. */
   void pin(double minutes) throws IOException, InterruptedException {
     set.parameter("syncdelay", FLUSH_SECONDS);
     int primary = set.primary();
-    long[] before = afterLoad(primary, 1);
-    CommandTransaction open = change(3);
-    long[] after = afterLoad(primary, minutes);
+    Footprint before = afterLoad(primary, 1);
+    CommandTransaction open = beginChanging(PINNING);
+    Footprint after = afterLoad(primary, minutes);
     open.commit();
-    double heap = (after[0] - before[0]) / (double) MEGABYTE;
-    double scratch = (after[1] - before[1]) / (double) MEGABYTE;
+    double heap = (after.heapBytes() - before.heapBytes()) / (double) MEGABYTE;
+    double scratch = (after.scratchBytes() - before.scratchBytes()) / (double) MEGABYTE;
     String under = String.format(Locale.ROOT, "open for %.0f min under load: ", minutes);
     report.targets().atMost(under + "more heap", MEMTABLE_MEGABYTES, heap, " MB");
     report.targets().atMost(under + "more scratch space", MEMTABLE_MEGABYTES, scratch, " MB");
   }
 
-  /** Writes for this time, lets the member flush, and returns its live heap and scratch space. */
-  private long[] afterLoad(int member, double minutes) throws IOException, InterruptedException {
+  /** Writes for this time, and lets the member flush. */
+  private Footprint afterLoad(int member, double minutes) throws IOException, InterruptedException {
     try (BusyClients busy = new BusyClients(WRITERS, () -> load.alone(1))) {
       report.line(String.format(Locale.ROOT, "  %,.0f writes/s", busy.rate(minutes * 60)));
     }
     Thread.sleep(Duration.ofSeconds(3 * FLUSH_SECONDS));
-    return new long[] {
-      LiveHeap.bytes(set.process(member).pid()), size(set.dataDirectory(member).resolve("scratch"))
-    };
+    return new Footprint(
+        LiveHeap.bytes(set.process(member).pid()),
+        size(set.dataDirectory(member).resolve("scratch")));
   }
 
   private static long size(Path directory) throws IOException {
