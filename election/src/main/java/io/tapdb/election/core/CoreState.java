@@ -243,6 +243,11 @@ final class CoreState {
     return timeouts().electionTimeoutMillis();
   }
 
+  /** At most half an election timeout: a primary without answers for a whole one steps down. */
+  long heartbeatInterval() {
+    return Math.min(timeouts().heartbeatIntervalMillis(), electionTimeout() / 2);
+  }
+
   ConfigVersion configVersion() {
     return config == null ? HeartbeatReply.NO_CONFIG : config.version();
   }
@@ -338,7 +343,7 @@ final class CoreState {
     return bound < 1 ? 0 : random.nextLong((long) bound);
   }
 
-  MemberView selfView(MemberState state, long electionTime) {
+  MemberView selfView(MemberState state, long electionTime, MemberView.Obstacle obstacle) {
     MemberView.Contact contact =
         new MemberView.Contact(MemberView.NEVER, MemberView.NEVER, MemberView.NEVER, -1, 0, "");
     return new MemberView(
@@ -351,6 +356,7 @@ final class CoreState {
         host(syncSourceId),
         electionTime,
         isLastResort(),
-        isDiskFull());
+        isDiskFull(),
+        obstacle);
   }
 }

@@ -44,7 +44,7 @@ public final class ElectionCore {
     timer = timing.timer();
     evidence = timing.evidence();
     roles = new RoleTransitions(core, timing, counters);
-    heartbeats = new Heartbeats(core, roles);
+    heartbeats = new Heartbeats(core, roles, timer);
     votes = new VoteHandler(core, roles, timing, heartbeats, counters);
     triggers = new ElectionTriggers(core, roles, timing);
     requests = new OperatorRequests(core, roles);
@@ -231,11 +231,13 @@ public final class ElectionCore {
   private List<MemberView> members(MemberState state, long electionTime) {
     List<MemberView> members = new ArrayList<>();
     if (core.config() != null) {
+      Obstacles obstacles = new Obstacles(core);
       for (int i = 0; i < core.config().members().size(); i++) {
+        Peer peer = core.peers.get(core.idAt(i));
         members.add(
             i == core.selfIndex()
-                ? core.selfView(state, electionTime)
-                : core.peers.get(core.idAt(i)).view());
+                ? core.selfView(state, electionTime, obstacles.ofSelf())
+                : peer.view(obstacles.of(peer)));
       }
     }
     return List.copyOf(members);

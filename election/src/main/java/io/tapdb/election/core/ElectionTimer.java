@@ -31,9 +31,7 @@ final class ElectionTimer {
   }
 
   private long headStart() {
-    long heartbeat =
-        Math.min(core.timeouts().heartbeatIntervalMillis(), core.electionTimeout() / 2);
-    return heartbeat + (long) offset() + STEP_MILLIS;
+    return core.heartbeatInterval() + (long) offset() + STEP_MILLIS;
   }
 
   boolean isExpired() {
@@ -44,6 +42,12 @@ final class ElectionTimer {
   void restart() {
     retries = 0;
     electionStarted();
+  }
+
+  /** Restarts the full timeout as of an earlier moment. */
+  void restartAt(long moment) {
+    restart();
+    due -= core.now() - moment;
   }
 
   /**

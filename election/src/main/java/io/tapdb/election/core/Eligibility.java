@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Whether this member may run for election. */
 record Eligibility(CoreState core) {
-  /** Why it may not, regardless of the other members; empty if it may. */
+  /** Why it may not, even if it would win; empty if it may. */
   Optional<String> refusal() {
     if (core.config() == null) {
       return Optional.of("it has no configuration");
@@ -36,6 +36,9 @@ record Eligibility(CoreState core) {
     }
     if (core.isShuttingDown()) {
       return Optional.of("it is shutting down");
+    }
+    if (new WayIn(core).isMissing()) {
+      return Optional.of("too few members can connect to it");
     }
     if (core.election.term() == Long.MAX_VALUE) {
       return Optional.of("there is no higher term");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.election.core;
 
+import io.tapdb.oplog.OpTime;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -25,7 +26,7 @@ final class Handover {
   private final Set<Integer> refused = new HashSet<>();
   private int askedId = -1;
   private long until = Long.MIN_VALUE;
-  private boolean makesWay;
+  private StepDownAttempt.Cause cause;
   private long nextTry = Long.MIN_VALUE;
 
   Handover(CoreState core, ElectionTimer timer) {
@@ -47,8 +48,8 @@ final class Handover {
     return true;
   }
 
-  void begin(StepDownAttempt.Cause cause) {
-    makesWay = cause == StepDownAttempt.Cause.MAKING_WAY;
+  void begin(StepDownAttempt.Cause why) {
+    cause = why;
     refused.clear();
     askedId = -1;
     until = core.now() + WINDOW_MILLIS;
@@ -71,7 +72,10 @@ final class Handover {
       until = Long.MIN_VALUE;
       return;
     }
-    for (Peer peer : StepDownAttempt.successors(core)) {
+    boolean makesWay = cause == StepDownAttempt.Cause.MAKING_WAY;
+    OpTime needed =
+        cause == StepDownAttempt.Cause.NO_WAY_IN ? core.peers.newestWritten() : core.lastWritten();
+    for (Peer peer : StepDownAttempt.successors(core, needed)) {
       int id = peer.id();
       if (!refused.contains(id) && (!makesWay || core.isFitter(peer))) {
         askedId = id;

@@ -26,12 +26,14 @@ final class Heartbeats {
 
   private final CoreState core;
   private final RoleTransitions roles;
+  private final ElectionTimer timer;
   private final Eligibility eligibility;
   private long askConfigAt;
 
-  Heartbeats(CoreState core, RoleTransitions roles) {
+  Heartbeats(CoreState core, RoleTransitions roles, ElectionTimer timer) {
     this.core = core;
     this.roles = roles;
+    this.timer = timer;
     eligibility = new Eligibility(core);
   }
 
@@ -72,8 +74,15 @@ final class Heartbeats {
     if (isNews && !waits) {
       peer.heartbeat.makeDue();
     }
-    if (request.term() != core.election.term() || request.primaryId() < 0) {
+    if (request.term() != core.election.term()) {
       return;
+    }
+    // from a member that takes no connections, no answer can tell either of these
+    if (!peer.isUp() && request.primaryId() != peer.id()) {
+      core.election.primaryResigned(peer.id());
+    }
+    if (request.primaryId() == core.selfId() && roles.leadership() != null) {
+      peer.otherContact(core.now());
     }
     if (request.primaryId() == peer.id()) {
       roles.primarySeen(request.term(), peer.id());
@@ -106,7 +115,9 @@ final class Heartbeats {
             core.host(core.syncSourceId()),
             electable,
             core.isLastResort(),
-            core.isDiskFull());
+            core.isDiskFull(),
+            new WayIn(core).isMissing(),
+            primaryAnsweredMillisAgo());
     boolean newer = core.config() != null && core.config().version().isNewerThan(known);
     return new HeartbeatReply(
         core.setName,
@@ -117,6 +128,12 @@ final class Heartbeats {
         newer ? Optional.of(core.config()) : Optional.empty(),
         core.setId(),
         0);
+  }
+
+  private long primaryAnsweredMillisAgo() {
+    Peer primary = core.peers.get(core.election.primaryId());
+    boolean answers = primary != null && primary.state() == MemberState.PRIMARY;
+    return answers ? core.now() - primary.answeredAt() : Standing.NO_ANSWER;
   }
 
   /** Whether to report log positions; an initial sync has none until it is complete. */
@@ -157,6 +174,7 @@ final class Heartbeats {
     roles.enterIfHigher(reply.standing().term());
     if (reply.standing().term() == core.election.term()) {
       notePrimary(peer);
+      noteWitness(peer.standing(), event.roundTripMillis());
       learnCommitPoint(reply.committed());
     }
     notifyLeadership(peer);
@@ -169,6 +187,29 @@ final class Heartbeats {
     } else if (peer.heartbeat.sent() > core.election.primarySince()) {
       // an answer to an earlier heartbeat may have been given before it was elected
       core.election.primaryResigned(peer.id());
+    }
+  }
+
+  /**
+   * An answer of the primary to a secondary from which this member could fetch counts like one to
+   * this member, as of the time when it was given. So a cut link causes no election, and the
+   * timeout still ends in time if the primary is gone.
+   */
+  private void noteWitness(Standing witness, long roundTripMillis) {
+    Peer primary = core.peers.get(witness.primaryId());
+    long ago = witness.primaryAnsweredMillisAgo();
+    if (primary == null || ago < 0 || ago >= core.electionTimeout() || roles.leadership() != null) {
+      return;
+    }
+    long moment = core.now() - roundTripMillis - ago;
+    primary.witnessed(moment);
+    boolean isSource =
+        witness.state() == MemberState.SECONDARY
+            && !witness.diskFull()
+            && core.config().settings().chainingAllowed();
+    if (isSource && !core.isArbiter() && moment > core.election.timeoutStart()) {
+      core.election.restartTimeout(moment);
+      timer.restartAt(moment);
     }
   }
 
@@ -260,14 +301,15 @@ final class Heartbeats {
 
   /**
    * A member without a sync source sends heartbeats more often, to find one soon; an arbiter never
-   * needs one. The interval is at most half an election timeout, because a primary without answers
-   * for a whole one steps down.
+   * needs one. So does a member that depends on others for news of the primary.
    */
   private long interval() {
     long interval = core.timeouts().heartbeatIntervalMillis();
-    boolean follows = core.syncSourceId() >= 0 || core.isArbiter();
+    Peer leader = core.peers.get(core.election.leaderId());
+    boolean isCutOff = leader != null && core.answerDeadline(leader) <= core.now();
+    boolean follows = (core.syncSourceId() >= 0 && !isCutOff) || core.isArbiter();
     boolean alone = !follows && roles.leadership() == null;
     long wanted = alone ? interval / QUICKER : interval;
-    return Math.max(1, Math.min(core.electionTimeout() / 2, wanted));
+    return Math.max(1, Math.min(core.heartbeatInterval(), wanted));
   }
 }

@@ -18,6 +18,7 @@ final class Leadership {
   private final CoreState core;
   private final RoleTransitions roles;
   private final ElectionCounters tally;
+  private final WayIn wayIn;
   private final long term;
   private LeaderPhase phase = LeaderPhase.CATCH_UP;
   private CatchUp catchUp;
@@ -33,6 +34,7 @@ final class Leadership {
     this.core = core;
     this.roles = roles;
     this.tally = tally;
+    wayIn = new WayIn(core);
     term = core.election.term();
   }
 
@@ -69,6 +71,9 @@ final class Leadership {
 
   /** A member answered a heartbeat, or failed to. */
   void heartbeatDone(Peer peer) {
+    if (peer.isUp()) {
+      wayIn.followChain(peer);
+    }
     if (phase == LeaderPhase.CATCH_UP) {
       catchUp.positionsReceived(peer.id());
     }
@@ -149,6 +154,14 @@ final class Leadership {
     if (isMajorityLost()) {
       core.out.log(LogEvent.MAJORITY_LOST, "term", term);
       roles.stepDown("it lost contact with a majority of the voters");
+      return;
+    }
+    if (wayIn.isLost()) {
+      core.out.log(LogEvent.NO_WAY_IN, "term", term);
+      roles.stepDown(Cause.NO_WAY_IN.reason(core));
+      if (core.settings().handoff()) {
+        roles.handover().begin(Cause.NO_WAY_IN);
+      }
       return;
     }
     if (!core.canLead() && !isWritable()) {

@@ -29,7 +29,9 @@ enum LogEvent {
   MEMBER_STATE(27, Topic.REPL, "The state of another member changed"),
   MEMBER_DOWN(28, Topic.REPL, "A member does not answer"),
   NEW_PRIMARY(29, Topic.REPL, "There is a new primary"),
-  TWO_PRIMARIES(30, Level.WARNING, Topic.REPL, "Two members claim to be primary in one term");
+  TWO_PRIMARIES(30, Level.WARNING, Topic.REPL, "Two members claim to be primary in one term"),
+  NO_WAY_IN(
+      31, Level.WARNING, Topic.REPL, "Too few members can connect to this one, stepping down");
 
   private static final int FIRST = 7320000;
 

@@ -37,12 +37,20 @@ final class Peer {
 
   private long positionsReported = MemberView.NEVER;
   private long diskFullAt = Long.MIN_VALUE;
+  private final long listedAt;
+  private long connectedAt = Long.MIN_VALUE;
+  private long oneWayMillis;
+  private int oneWayAnswers;
+
+  /** When it last answered another member as primary. */
+  private long witnessedAt = Long.MIN_VALUE;
 
   /** The next heartbeat to it. */
   final HeartbeatSchedule heartbeat = new HeartbeatSchedule();
 
-  Peer(Member member) {
+  Peer(Member member, long now) {
     this.member = member;
+    listedAt = now;
   }
 
   int id() {
@@ -116,8 +124,55 @@ final class Peer {
     seen = Math.max(seen, now);
   }
 
+  /** When it last showed that it can connect to this member. */
+  long connectedAt() {
+    return connectedAt;
+  }
+
+  void connected(long moment) {
+    if (moment > connectedAt) {
+      connectedAt = moment;
+      oneWayMillis = Math.min(oneWayMillis, Math.max(0, contact.answered() - moment));
+      oneWayAnswers = 0;
+    }
+  }
+
+  /** For how long in all it has answered since {@link #connectedAt}; 0 while it is down. */
+  long oneWayMillis() {
+    return isUp() ? oneWayMillis : 0;
+  }
+
+  int oneWayAnswers() {
+    return oneWayAnswers;
+  }
+
+  void witnessed(long moment) {
+    witnessedAt = Math.max(witnessedAt, moment);
+  }
+
+  /** When it last answered a heartbeat, or else became a member here. */
+  long answeredAt() {
+    return Math.max(listedAt, contact.answered());
+  }
+
+  /** When it last sent a heartbeat. */
+  long askedAt() {
+    return contact.asked();
+  }
+
+  /** When another member last showed that it runs. */
+  long heardOfAt() {
+    return Math.max(witnessedAt, positionsReported);
+  }
+
   void heartbeatAnswered(HeartbeatReply reply, long roundTrip, long now) {
     standing = reply.standing();
+    boolean sendsHeartbeats =
+        standing.state() != MemberState.STARTUP && standing.state() != MemberState.REMOVED;
+    if (isUp() && sendsHeartbeats) {
+      oneWayMillis += now - Math.max(contact.answered(), connectedAt);
+      oneWayAnswers++;
+    }
     diskFullAt = standing.diskFull() ? now : diskFullAt;
     config = reply.config();
     reported = reply.log().orElse(LogPositions.NONE);
@@ -139,6 +194,9 @@ final class Peer {
   /** It sent a heartbeat. */
   void heartbeatReceived(ConfigVersion version, long now) {
     config = version;
+    connectedAt = now;
+    oneWayMillis = 0;
+    oneWayAnswers = 0;
     contact =
         new Contact(
             contact.upSince(),
@@ -149,8 +207,8 @@ final class Peer {
             contact.message());
   }
 
-  /** It answered a request other than a heartbeat. */
-  void otherAnswer(long now) {
+  /** It was in contact, other than by answering a heartbeat. */
+  void otherContact(long now) {
     seen = now;
   }
 
@@ -172,12 +230,13 @@ final class Peer {
     if (!merged.equals(log)) {
       log = merged;
       positionsReported = now;
+      connected(now);
       hasMovedWhileDown = !isUp();
       seen = now;
     }
   }
 
-  MemberView view() {
+  MemberView view(MemberView.Obstacle obstacle) {
     long electionTime = state() == MemberState.PRIMARY ? standing.electionTime() : 0;
     return new MemberView(
         id(),
@@ -189,6 +248,7 @@ final class Peer {
         standing.syncSource(),
         electionTime,
         standing.lastResort(),
-        standing.diskFull());
+        standing.diskFull(),
+        obstacle);
   }
 }

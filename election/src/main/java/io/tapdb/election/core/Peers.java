@@ -25,7 +25,7 @@ final class Peers {
       if (i != selfIndex) {
         Peer known = before.get(member.id());
         boolean stays = known != null && known.member().host().equals(member.host());
-        Peer peer = stays ? known : new Peer(member);
+        Peer peer = stays ? known : new Peer(member, now);
         peer.setMember(member);
         if (!stays) {
           peer.assumeSeen(now);

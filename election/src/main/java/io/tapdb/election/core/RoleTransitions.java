@@ -18,8 +18,9 @@ import java.util.OptionalInt;
  *   candidate   leader      a majority granted real votes: {@link #win}
  *   candidate   follower    a majority refused or did not answer in time, a newer term, a primary
  *                           of this term, or a rollback of the last entry: {@link #lose}
- *   leader      follower    a newer term, no contact with a majority, a request, a fitter
- *                           member, or a configuration that does not let it lead: {@link #stepDown}
+ *   leader      follower    a newer term, no contact with a majority, no {@link WayIn}, a
+ *                           request, a fitter member, or a configuration that does not let it
+ *                           lead: {@link #stepDown}
  * </pre>
  */
 final class RoleTransitions {
@@ -148,7 +149,7 @@ final class RoleTransitions {
   void voteAnswered(Event.VoteAnswered event) {
     Peer peer = core.peers.get(event.memberId());
     if (peer != null) {
-      peer.otherAnswer(core.now());
+      peer.otherContact(core.now());
     }
     enterIfHigher(event.reply().term());
     boolean granted = event.reply().granted();

@@ -27,6 +27,8 @@ record StepDownAttempt(
     ASKED("it was asked to"),
     LEAVING("this member is shutting down"),
     DAMAGED("its files are damaged"),
+    /** Nobody can catch up with it, so it does not wait. */
+    NO_WAY_IN("too few members can connect to it"),
     /** It leads as a last resort, and stays unless a fitter member can take over. */
     MAKING_WAY("another member is fully fit, and this one is not");
 
@@ -112,9 +114,14 @@ record StepDownAttempt(
 
   /** The members that could become primary next: the fittest first, then by priority and index. */
   static List<Peer> successors(CoreState core) {
+    return successors(core, core.lastWritten());
+  }
+
+  /** The same if they need only have the entries up to that one. */
+  static List<Peer> successors(CoreState core, OpTime needed) {
     return core.peers.all().stream()
         .filter(peer -> peer.state() == MemberState.SECONDARY && peer.member().isElectable())
-        .filter(peer -> isCaughtUp(core, peer))
+        .filter(peer -> peer.isUp() && !needed.isAfter(written(peer)))
         .sorted(
             Comparator.comparing((Peer peer) -> peer.standing().lastResort())
                 .thenComparing(peer -> peer.standing().diskFull())

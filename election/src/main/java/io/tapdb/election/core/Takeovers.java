@@ -85,7 +85,8 @@ final class Takeovers {
   }
 
   private void run(Eligibility eligibility, Peer primary) {
-    String refusal = eligibility.refusalNow().orElse("");
+    String doubt = new WayIn(core).isInDoubt() ? "too few members have connected to it lately" : "";
+    String refusal = eligibility.refusalNow().orElse(doubt);
     boolean fresh =
         reason == ElectionReason.PRIORITY_TAKEOVER
             ? isFresh()

@@ -75,6 +75,9 @@ public record HeartbeatReply(
    * @param lastResort whether it leads only while no fully fit member can; versions before 0.9.0
    *     neither send nor read this
    * @param diskFull whether it is out of disk space; also since 0.9.0
+   * @param noWayIn whether too few members can connect to it; since 0.10.0
+   * @param primaryAnsweredMillisAgo the age of the primary's last answer to it; {@link #NO_ANSWER}
+   *     if it has none; also since 0.10.0
    */
   public record Standing(
       MemberState state,
@@ -84,7 +87,12 @@ public record HeartbeatReply(
       String syncSource,
       boolean electable,
       boolean lastResort,
-      boolean diskFull) {
+      boolean diskFull,
+      boolean noWayIn,
+      long primaryAnsweredMillisAgo) {
+    /** The member cannot tell that the primary runs. */
+    public static final long NO_ANSWER = -1;
+
     /** Of a member that is fully fit. */
     public Standing(
         MemberState state,
@@ -93,7 +101,17 @@ public record HeartbeatReply(
         long electionTime,
         String syncSource,
         boolean electable) {
-      this(state, term, primaryId, electionTime, syncSource, electable, false, false);
+      this(
+          state,
+          term,
+          primaryId,
+          electionTime,
+          syncSource,
+          electable,
+          false,
+          false,
+          false,
+          NO_ANSWER);
     }
   }
 
@@ -113,7 +131,9 @@ public record HeartbeatReply(
             fields.text("syncingTo", ""),
             fields.bool("electable"),
             fields.bool("lastResort"),
-            fields.bool("diskFull"));
+            fields.bool("diskFull"),
+            fields.bool("noWayIn"),
+            fields.int64("primaryAnsweredMillisAgo", Standing.NO_ANSWER));
     Optional<LogPositions> log =
         document.containsKey("writtenOpTime")
             ? Optional.of(
@@ -157,6 +177,12 @@ public record HeartbeatReply(
     }
     if (standing.diskFull()) {
       fields.put("diskFull", true);
+    }
+    if (standing.noWayIn()) {
+      fields.put("noWayIn", true);
+    }
+    if (standing.primaryAnsweredMillisAgo() != Standing.NO_ANSWER) {
+      fields.put("primaryAnsweredMillisAgo", standing.primaryAnsweredMillisAgo());
     }
     if (standing.electionTime() != 0) {
       fields.putTimestamp("electionTime", standing.electionTime());

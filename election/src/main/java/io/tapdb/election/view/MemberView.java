@@ -17,6 +17,7 @@ import io.tapdb.election.message.MemberState;
  * @param electionTime as primary, the timestamp of its first entry; else 0
  * @param lastResort whether it leads only while no fully fit member can
  * @param diskFull whether it is out of disk space
+ * @param obstacle what the network keeps it from, although it runs
  */
 public record MemberView(
     int id,
@@ -28,7 +29,21 @@ public record MemberView(
     String syncSource,
     long electionTime,
     boolean lastResort,
-    boolean diskFull) {
+    boolean diskFull,
+    Obstacle obstacle) {
+
+  /** A fault of the network that concerns a running member. */
+  public enum Obstacle {
+    NONE,
+    /** It has found that too few members can connect to it. */
+    NO_WAY_IN,
+    /** It connects to this member, which cannot connect to it. */
+    TAKES_NO_CONNECTIONS,
+    /** It answers, but opens no connection to this member. */
+    CANNOT_CONNECT,
+    /** Only other members are in contact with it. */
+    CUT_OFF
+  }
 
   /** Of a member that is fully fit. */
   public MemberView(
@@ -40,7 +55,18 @@ public record MemberView(
       ConfigVersion config,
       String syncSource,
       long electionTime) {
-    this(id, self, state, log, contact, config, syncSource, electionTime, false, false);
+    this(
+        id,
+        self,
+        state,
+        log,
+        contact,
+        config,
+        syncSource,
+        electionTime,
+        false,
+        false,
+        Obstacle.NONE);
   }
 
   /** The time of something that has not happened. */

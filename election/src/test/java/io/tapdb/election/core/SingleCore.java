@@ -97,7 +97,18 @@ final class SingleCore {
         "rs", standing, log, Position.NONE, config.version(), Optional.empty());
   }
 
+  /** A member answers a heartbeat. One that was up has sent its own before, without any news. */
   SingleCore beats(int id, MemberState state, long term, OpTime written) {
+    List<Effect> before = new ArrayList<>();
+    if (core.view().member(id).filter(MemberView::isUp).isPresent()) {
+      before.addAll(asked(id, -1, -1).last);
+      before.removeIf(Effect.AnswerHeartbeat.class::isInstance);
+    }
+    onlyAnswers(id, state, term, written).last.addAll(0, before);
+    return this;
+  }
+
+  SingleCore onlyAnswers(int id, MemberState state, long term, OpTime written) {
     return on(new Event.HeartbeatAnswered(id, reply(state, term, written), 1));
   }
 

@@ -25,6 +25,9 @@ final class VirtualNetwork {
   /** Pairs of members between which all messages are lost, the sender first. */
   final Set<String> cut = new HashSet<>();
 
+  /** Pairs of members of which the first cannot connect to the second, and whether it is told. */
+  private final Map<String, Boolean> closed = new LinkedHashMap<>();
+
   /** One in so many messages is lost; 0 for none. */
   int lossOneIn;
 
@@ -36,8 +39,27 @@ final class VirtualNetwork {
     this.set = set;
   }
 
+  void close(VirtualNode from, VirtualNode to, boolean resets) {
+    closed.put(from.id + ">" + to.id, resets);
+  }
+
+  void openAll() {
+    closed.clear();
+  }
+
+  private boolean isClosed(VirtualNode from, VirtualNode to) {
+    return closed.containsKey(from.id + ">" + to.id);
+  }
+
+  private boolean resets(VirtualNode from, VirtualNode to) {
+    return closed.getOrDefault(from.id + ">" + to.id, false);
+  }
+
+  /** Whether one member can connect to another. */
   boolean isOpen(VirtualNode from, VirtualNode to) {
-    return !cut.contains(from.id + ">" + to.id) && !cut.contains(to.id + ">" + from.id);
+    return !isClosed(from, to)
+        && !cut.contains(from.id + ">" + to.id)
+        && !cut.contains(to.id + ">" + from.id);
   }
 
   private boolean passes(VirtualNode from, VirtualNode to) {
@@ -76,12 +98,12 @@ final class VirtualNetwork {
           }
         };
     VirtualNode from = call.from();
-    if (call.to() == null) {
+    if (call.to() == null || resets(from, call.to())) {
       set.later(from, REFUSED_MILLIS, () -> once.accept(failed));
       return;
     }
     set.later(from, call.timeout(), () -> once.accept(failed));
-    if (!passes(from, call.to())) {
+    if (isClosed(from, call.to()) || !passes(from, call.to())) {
       return;
     }
     set.at(
@@ -241,10 +263,11 @@ final class VirtualNetwork {
   private void probe(VirtualNode node, Effect.Probe probe) {
     VirtualNode target = set.node(probe.memberId());
     boolean open = isOpen(node, target);
+    boolean refused = resets(node, target) || (open && !target.alive);
     set.later(
         node,
-        open ? 1 : probe.timeoutMillis(),
-        () -> node.on(new Event.ProbeAnswered(probe.token(), open && !target.alive)));
+        open || refused ? 1 : probe.timeoutMillis(),
+        () -> node.on(new Event.ProbeAnswered(probe.token(), refused)));
   }
 
   private void reconfigure(VirtualNode node, Effect.Reconfigure wanted) {

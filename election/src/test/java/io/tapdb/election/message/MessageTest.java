@@ -63,7 +63,16 @@ class MessageTest {
           MemberState state = MemberState.of(random.nextInt(11));
           HeartbeatReply.Standing standing =
               new HeartbeatReply.Standing(
-                  state, random.nextLong(99), 2, random.nextLong(), "b:2", random.nextBoolean());
+                  state,
+                  random.nextLong(99),
+                  2,
+                  random.nextLong(),
+                  "b:2",
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  random.nextLong(-1, 3));
           HeartbeatReply reply =
               new HeartbeatReply(
                   "rs",
