@@ -25,11 +25,13 @@ final class Diagnosis {
 
   private final Symptoms seen;
   private final SetConfig config;
+  private final NetworkFindings network;
   private final List<Finding> findings = new ArrayList<>();
 
   private Diagnosis(Symptoms seen, SetConfig config) {
     this.seen = seen;
     this.config = config;
+    this.network = new NetworkFindings(seen.view().core());
   }
 
   /** All findings, the most important first; empty if the set is healthy. */
@@ -53,7 +55,7 @@ final class Diagnosis {
     diagnosis.self();
     diagnosis.members();
     diagnosis.findings.addAll(
-        ReplicaShortage.of(config.get(), diagnosis::isUp, diagnosis.role().primaryId() != -1));
+        ReplicaShortage.of(config.get(), diagnosis::runs, diagnosis.role().primaryId() != -1));
     diagnosis.lag();
     diagnosis.writes();
     return diagnosis.findings;
@@ -71,6 +73,10 @@ final class Diagnosis {
     return seen.view().core().member(member.id()).map(MemberView::isUp).orElse(false);
   }
 
+  private boolean runs(Member member) {
+    return isUp(member) || network.isBlocked(member);
+  }
+
   private MemberState state(Member member) {
     boolean self = member.id() == seen.view().core().selfId();
     return self
@@ -79,13 +85,16 @@ final class Diagnosis {
   }
 
   private void primary() {
-    if (role().primaryId() != -1) {
+    if (role().primaryId() != -1 || network.hasDistantPrimary()) {
       return;
     }
     List<String> silent = new ArrayList<>();
+    List<String> blocked = new ArrayList<>();
     int up = 0;
     for (Member voter : config.voters()) {
-      if (isUp(voter)) {
+      if (network.isBlocked(voter)) {
+        blocked.add(voter.host().toString());
+      } else if (isUp(voter)) {
         up++;
       } else {
         silent.add(voter.host().toString());
@@ -96,6 +105,10 @@ final class Diagnosis {
             .put("votesNeeded", config.voteMajority())
             .put("votersUp", up)
             .put("voters", config.voterCount());
+    if (up < config.voteMajority() && up + blocked.size() >= config.voteMajority()) {
+      findings.add(NetworkFindings.noMajority(config.voteMajority(), blocked, numbers));
+      return;
+    }
     if (up < config.voteMajority()) {
       add(
           "noPrimaryNoMajority",
@@ -112,9 +125,14 @@ final class Diagnosis {
           numbers.putTexts("hosts", silent));
       return;
     }
+    electable(numbers);
+  }
+
+  /** Whether a set that has a majority can elect somebody. */
+  private void electable(DocWriter numbers) {
     List<String> able = new ArrayList<>();
     for (Member each : config.electable()) {
-      if (isUp(each) && state(each).isReadable()) {
+      if (isUp(each) && !network.isBlocked(each) && state(each).isReadable()) {
         able.add(each.host().toString());
       }
     }
@@ -122,7 +140,7 @@ final class Diagnosis {
       add(
           "noPrimaryNobodyElectable",
           "there is no primary: a majority is reachable, but no electable member: each one is"
-              + " down, has no readable data, or has priority 0",
+              + " down, takes no connections, has no readable data, or has priority 0",
           numbers);
     } else {
       add(
@@ -176,7 +194,8 @@ final class Diagnosis {
       boolean self = member.id() == seen.view().core().selfId();
       MemberState state = state(member);
       DocWriter host = new DocWriter().put("host", member.host().toString());
-      if (!self && !isUp(member)) {
+      network.about(member).ifPresent(findings::add);
+      if (!self && !runs(member)) {
         down(member, host);
       } else if (!self && isTooOld(member)) {
         add(

@@ -25,7 +25,10 @@ record ProcessRemedies(Supervisor runBy) {
     String command =
         switch (finding.problem()) {
           case "memberDown", "onlyReplicaDown" -> start(name(facts.get("host")));
-          case "noPrimaryNoMajority" -> start(name(facts.get("hosts").doc().get("0")));
+          case "noPrimaryNoMajority" ->
+              facts.has(NetworkFindings.RUNNING)
+                  ? ""
+                  : start(name(facts.get("hosts").doc().get("0")));
           case "memberTooOld" -> restart(name(facts.get("host")), "after an upgrade");
           case "parameterDiffers" ->
               restart(name(facts.get("host")), "with the same " + name(facts.get("parameter")));

@@ -82,6 +82,7 @@ final class SimStream {
     /** Delivers what has arrived; if the link is partitioned, only after the partition. */
     private void hear() {
       while (!over
+          && verdict() == Firewall.Verdict.PASS
           && listener != null
           && arrived > 0
           && !network.links().isCut(other().place, place)) {
