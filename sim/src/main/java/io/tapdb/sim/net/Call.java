@@ -64,11 +64,16 @@ final class Call {
 
   private void arrive() {
     Endpoint endpoint = network.endpoint(to);
+    Firewall.Verdict verdict = network.firewall().on(caller, to);
+    if (verdict == Firewall.Verdict.DROP) {
+      breakLater();
+      return;
+    }
     if (!endpoint.powered()) {
       return;
     }
     ProcessRun run = endpoint.listener();
-    if (run == null) {
+    if (run == null || verdict == Firewall.Verdict.RESET) {
       fail("connection refused");
       return;
     }
@@ -101,7 +106,8 @@ final class Call {
   private void reply(Doc reply) {
     Doc kept = reply.detached();
     network.observe(caller.owner(), to, request.command(), kept);
-    if (network.links().passes(to, caller.owner())) {
+    if (network.firewall().on(caller, to) == Firewall.Verdict.PASS
+        && network.links().passes(to, caller.owner())) {
       ProcessRun from = answerer;
       network.timeline().after(network.delay(to, caller.owner()), caller, () -> hear(from, kept));
     } else {
@@ -142,8 +148,8 @@ final class Call {
     return answerer == run;
   }
 
-  boolean isBetween(int one, int other) {
-    return (caller.owner() == one && to == other) || (caller.owner() == other && to == one);
+  boolean isFrom(int place, int toPlace) {
+    return caller.owner() == place && to == toPlace;
   }
 
   boolean isForgotten() {

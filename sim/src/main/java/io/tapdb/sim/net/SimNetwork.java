@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * <p>A call is two messages, each with its own faults. A stream keeps its order and survives a
  * short partition, as a TCP connection does. A host without a running process refuses connections,
  * one without power or behind a partition is silent, and a paused process accepts connections but
- * does not answer.
+ * does not answer. The {@link Firewall} stops connections that are opened in one direction.
  */
 public final class SimNetwork {
   /** The maximum number of places. As a place, this number stands for the network itself. */
@@ -30,6 +30,7 @@ public final class SimNetwork {
 
   private final Timeline timeline;
   private final Links links;
+  private final Firewall firewall = new Firewall(this);
   private final List<MessageObserver> observers = new ArrayList<>();
 
   /** By place; null for places that only send requests. */
@@ -87,6 +88,10 @@ public final class SimNetwork {
 
   Links links() {
     return links;
+  }
+
+  public Firewall firewall() {
+    return firewall;
   }
 
   /** Whether it runs on a host that can be called, rather than being a client. */
@@ -288,10 +293,15 @@ public final class SimNetwork {
   /** Ends the partition of one direction. */
   public void heal(int from, int to) {
     if (links.heal(from, to)) {
-      for (SimStream stream : streams) {
-        if (stream.isBetween(from, to)) {
-          stream.resume();
-        }
+      resume(from, to);
+    }
+  }
+
+  /** Delivers what was held up between two places. */
+  void resume(int one, int other) {
+    for (SimStream stream : streams) {
+      if (stream.isFrom(one, other) || stream.isFrom(other, one)) {
+        stream.resume();
       }
     }
   }
@@ -307,8 +317,9 @@ public final class SimNetwork {
     heal(from, to);
   }
 
-  /** Ends all partitions. */
+  /** Ends all partitions, and opens all ports. */
   public void healAll() {
+    firewall.removeAll();
     for (int from = 0; from < endpoints.size(); from++) {
       for (int to = 0; to < endpoints.size(); to++) {
         heal(from, to);
@@ -352,21 +363,28 @@ public final class SimNetwork {
 
   /** Breaks all connections between two places. */
   public void reset(int one, int other) {
+    breakConnection(one, other);
+    if (one != other) {
+      breakConnection(other, one);
+    }
+  }
+
+  /** Breaks the connection that one place has opened to another. */
+  void breakConnection(int from, int to) {
+    firewall.broken(from, to);
     for (Call call : List.copyOf(calls)) {
-      if (call.isBetween(one, other)) {
+      if (call.isFrom(from, to)) {
         call.fail("the connection broke");
       }
     }
     for (SimStream stream : streams) {
-      if (stream.isBetween(one, other)) {
+      if (stream.isFrom(from, to)) {
         stream.breakOff("the connection broke");
       }
     }
     for (SimPeers each : peers) {
-      if (each.run().owner() == one) {
-        each.lose(other);
-      } else if (each.run().owner() == other) {
-        each.lose(one);
+      if (each.run().owner() == from) {
+        each.lose(to);
       }
     }
   }

@@ -113,8 +113,11 @@ public final class SimPeers implements Peers {
 
   private void arrive(int place, Knocks knocks) {
     Endpoint endpoint = network.endpoint(place);
-    if (endpoint.powered() && network.links().passes(place, run.owner())) {
-      boolean refused = endpoint.listener() == null;
+    Firewall.Verdict verdict = network.firewall().onNew(run.owner(), place);
+    if (endpoint.powered()
+        && verdict != Firewall.Verdict.DROP
+        && network.links().passes(place, run.owner())) {
+      boolean refused = endpoint.listener() == null || verdict == Firewall.Verdict.RESET;
       network
           .timeline()
           .after(network.delay(place, run.owner()), run, () -> knocks.answered(refused));

@@ -85,7 +85,8 @@ final class SimStream {
           && verdict() == Firewall.Verdict.PASS
           && listener != null
           && arrived > 0
-          && !network.links().isCut(other().place, place)) {
+          && !network.links().isCut(other().place, place)
+          && verdict() == Firewall.Verdict.PASS) {
         arrived--;
         byte[] message = coming.remove();
         if (message == GOODBYE) {
@@ -131,17 +132,22 @@ final class SimStream {
     }
   }
 
+  private Firewall.Verdict verdict() {
+    return network.firewall().on(opener.run, acceptor.place);
+  }
+
   private void connect() {
     Endpoint endpoint = network.endpoint(acceptor.place);
     boolean silent =
         !endpoint.powered()
+            || verdict() == Firewall.Verdict.DROP
             || network.links().isCut(opener.place, acceptor.place)
             || network.links().isCut(acceptor.place, opener.place);
     if (silent || opener.gone()) {
       return;
     }
     ProcessRun run = endpoint.listener();
-    if (run == null) {
+    if (run == null || verdict() == Firewall.Verdict.RESET) {
       acceptor.over = true;
       opener.endLater(network.delay(acceptor.place, opener.place), "connection refused");
       return;
@@ -205,9 +211,8 @@ final class SimStream {
     return opener.run == run || acceptor.run == run;
   }
 
-  boolean isBetween(int one, int other) {
-    return (opener.place == one && acceptor.place == other)
-        || (opener.place == other && acceptor.place == one);
+  boolean isFrom(int place, int toPlace) {
+    return opener.place == place && acceptor.place == toPlace;
   }
 
   boolean isForgotten() {

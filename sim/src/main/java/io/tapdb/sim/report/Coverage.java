@@ -19,6 +19,7 @@ public final class Coverage {
     MESSAGE_OVERTOOK,
     PARTITION,
     ONE_WAY_PARTITION,
+    PORT_CLOSED,
     CONGESTION,
     CONNECTION_RESET,
     KILL,

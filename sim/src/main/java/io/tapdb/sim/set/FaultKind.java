@@ -31,7 +31,9 @@ public enum FaultKind {
   /** A document of one member changes, and all checksums are valid. */
   SILENT_CORRUPTION,
   /** The files of search indexes are lost, and their rebuild is slow. */
-  SEARCH_FILE_LOSS;
+  SEARCH_FILE_LOSS,
+  /** All or some members cannot connect to a host, which still connects to them. */
+  CLOSED_PORT;
 
   public boolean isTransient() {
     return compareTo(DEAD_HOST) < 0;

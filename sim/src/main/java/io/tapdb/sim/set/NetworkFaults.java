@@ -2,6 +2,7 @@
 package io.tapdb.sim.set;
 
 import io.tapdb.sim.member.SimMember;
+import io.tapdb.sim.net.Firewall;
 import io.tapdb.sim.net.NetworkFaultRates;
 import io.tapdb.sim.report.Coverage;
 import java.util.List;
@@ -9,7 +10,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Network faults: high fault rates, partitions in one direction or both, connections that break.
+ * Network faults: high fault rates, partitions in one direction or both, closed ports, connections
+ * that break.
  */
 final class NetworkFaults {
   private final SimSet set;
@@ -36,6 +38,7 @@ final class NetworkFaults {
         this::deafen,
         this::deafen,
         this::cutOneWay,
+        this::closePort,
         this::congest,
         this::reset);
   }
@@ -45,7 +48,13 @@ final class NetworkFaults {
         FaultKind.BAD_NETWORK,
         List.of(this::storm, this::congest, this::reset),
         FaultKind.PARTITION,
-        List.of(this::isolate, this::isolatePrimary, this::split, this::deafen, this::cutOneWay));
+        List.of(
+            this::isolate,
+            this::isolatePrimary,
+            this::split,
+            this::deafen,
+            this::cutOneWay,
+            this::closePort));
   }
 
   private boolean storm() {
@@ -150,6 +159,21 @@ final class NetworkFaults {
     set.coverage.count(Coverage.Event.ONE_WAY_PARTITION);
     set.network.cut(from, to);
     injector.later(1500, 25_000, () -> set.network.heal(from, to));
+    return true;
+  }
+
+  /** Keeps all or some members from connecting to one, which is often the primary. */
+  private boolean closePort() {
+    set.coverage.count(Coverage.Event.PORT_CLOSED);
+    SimMember host = set.primary() != null && random.nextBoolean() ? set.primary() : set.anyHost();
+    Firewall.Mode mode = Firewall.Mode.draw(random);
+    boolean forAll = random.nextInt(3) > 0;
+    List<Firewall.Rule> rules =
+        set.hosts.stream()
+            .filter(other -> other != host && (forAll || random.nextBoolean()))
+            .map(other -> set.network.firewall().close(other.place(), host.place(), mode))
+            .toList();
+    injector.later(1500, 25_000, () -> rules.forEach(Firewall.Rule::remove));
     return true;
   }
 

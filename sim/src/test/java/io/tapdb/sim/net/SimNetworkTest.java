@@ -147,6 +147,47 @@ class SimNetworkTest {
     peers.probe(new HostPort("m" + to, 27017), 500, result -> received.add(result.name()));
   }
 
+  @Test
+  void aClosedPortStopsOnlyConnectionsToIt() {
+    network.firewall().close(1, 0, Firewall.Mode.DROP);
+    network.firewall().close(0, 2, Firewall.Mode.DROP);
+    call(1);
+    call(2);
+    probe(2);
+    run(ENDLESS);
+
+    assertThat(received).containsExactly("reply of 1", "UNKNOWN", "no answer in time");
+  }
+
+  @Test
+  void aPortThatResetsLooksLikeADeadProcess() {
+    open(1);
+    run(SECOND);
+    network.firewall().close(0, 1, Firewall.Mode.RESET);
+    call(1);
+    probe(1);
+    run(SECOND);
+
+    assertThat(received)
+        .contains("ended: the connection broke", "lost m1:27017", "REFUSED")
+        .doesNotContain("reply of 1");
+  }
+
+  @Test
+  void aSparedConnectionLastsUntilItBreaks() {
+    network.firewall().close(0, 1, Firewall.Mode.RESET_NEW);
+    call(1);
+    probe(1);
+    run(SECOND);
+    network.reset(0, 1);
+    run(SECOND);
+    call(1);
+    run(SECOND);
+
+    assertThat(received)
+        .containsExactly("reply of 1", "REFUSED", "lost m1:27017", "connection refused");
+  }
+
   private void kill(int place, SimNetwork.Ending ending) {
     Host host = hosts.get(place);
     ProcessRun last = host.run;

@@ -12,6 +12,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.sim.access.Logins;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.Strategies;
+import io.tapdb.sim.net.Firewall;
 import io.tapdb.sim.time.DriftingClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,6 +179,13 @@ public final class TestSet implements AutoCloseable {
   public void separate(TestMember one, TestMember other) {
     cut(one, other, true);
     cut(other, one, true);
+  }
+
+  /** Keeps some members from connecting to one, which still connects to them. */
+  List<Firewall.Rule> closePort(TestMember member, List<TestMember> others, Firewall.Mode mode) {
+    return others.stream()
+        .map(other -> world.network.firewall().close(other.place(), member.place(), mode))
+        .toList();
   }
 
   /** Breaks the connections of a member to all others. */

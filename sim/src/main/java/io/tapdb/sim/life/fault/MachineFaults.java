@@ -3,6 +3,7 @@ package io.tapdb.sim.life.fault;
 
 import io.tapdb.sim.life.model.Machines;
 import io.tapdb.sim.member.SimMember;
+import io.tapdb.sim.net.Firewall;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.set.FaultKind;
 import io.tapdb.sim.set.SimSet;
@@ -89,6 +90,24 @@ final class MachineFaults {
     if (!disconnected.contains(link)) {
       network.reconnect(link.from(), link.to());
     }
+  }
+
+  /** Keeps all or some others from connecting to a host. Clients still reach it. */
+  boolean closePort(SimMember host) {
+    List<SimMember> others = new ArrayList<>(set.hosts);
+    others.remove(host);
+    Collections.shuffle(others, random);
+    int count = random.nextInt(3) > 0 ? others.size() : 1 + random.nextInt(others.size());
+    List<SimMember> shutOut = others.subList(0, count);
+    Firewall.Mode mode = Firewall.Mode.draw(random);
+    List<Firewall.Rule> rules =
+        shutOut.stream()
+            .map(other -> network.firewall().close(other.place(), host.place(), mode))
+            .toList();
+    targets.deployment.log("%s for %s", mode, shutOut);
+    targets.recordUntilRepaired(
+        FaultKind.CLOSED_PORT, host, () -> rules.forEach(Firewall.Rule::remove));
+    return true;
   }
 
   boolean starve(SimMember host) {

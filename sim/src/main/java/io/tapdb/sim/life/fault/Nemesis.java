@@ -124,6 +124,7 @@ public final class Nemesis {
     return switch (kind) {
       case DEAD_HOST -> machines.kill(host);
       case LASTING_PARTITION -> machines.partition(host);
+      case CLOSED_PORT -> machines.closePort(host);
       case STARVATION -> machines.starve(host);
       case FULL_DISK -> machines.fillDisk(kind, host);
       case LOW_DISK_SPACE -> machines.runLowOnSpace(host);

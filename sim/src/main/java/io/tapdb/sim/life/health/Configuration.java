@@ -43,9 +43,11 @@ public record Configuration(long version, long electionTimeoutMillis, List<Membe
 
   /** Whether these hosts are enough to elect a primary and to commit its writes. */
   public boolean canServeWith(Predicate<String> hosts) {
-    return count(Member::isElectable, hosts) > 0
-        && count(Member::votes, hosts) >= voteMajority()
-        && canCommitWith(hosts);
+    return canElectWith(hosts) && canCommitWith(hosts);
+  }
+
+  boolean canElectWith(Predicate<String> hosts) {
+    return count(Member::isElectable, hosts) > 0 && count(Member::votes, hosts) >= voteMajority();
   }
 
   /** Whether these hosts are enough for {@code w: "majority"}. */

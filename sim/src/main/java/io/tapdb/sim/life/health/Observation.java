@@ -42,6 +42,7 @@ record Observation(
     reads.forEach(read -> checkReady(read, found));
     for (String host : survey.config().hosts()) {
       checkDead(host, found);
+      checkClosed(host, found);
       survey.inState("PRIMARY").forEach(primary -> checkRelayed(host, primary, found));
     }
     return found;
@@ -108,6 +109,21 @@ record Observation(
     }
   }
 
+  /** If a closed port is the only fault, all members hear from its host, and can tell. */
+  private void checkClosed(String host, List<String> found) {
+    if (faults.size() > 1 || !has(host, FaultKind.CLOSED_PORT) || !isRunning.test(host)) {
+      return;
+    }
+    for (Finding each : survey.findings()) {
+      if (each.is("memberDown") && each.subject().equals(host)) {
+        found.add(each.reporter() + " takes " + host + " for down, whose port is only closed");
+      }
+      if (each.is("noPrimaryYet")) {
+        found.add(each.reporter() + " expects an election that does not come");
+      }
+    }
+  }
+
   private void checkRelayed(String host, String primary, List<String> found) {
     if (!isResponsive(host) || !isResponsive(primary)) {
       return;
@@ -133,7 +149,9 @@ record Observation(
   }
 
   private boolean isResponsive(String host) {
-    return !has(host, FaultKind.LASTING_PARTITION) && !has(host, FaultKind.STARVATION);
+    return !has(host, FaultKind.LASTING_PARTITION)
+        && !has(host, FaultKind.CLOSED_PORT)
+        && !has(host, FaultKind.STARVATION);
   }
 
   private boolean has(String host, FaultKind kind) {

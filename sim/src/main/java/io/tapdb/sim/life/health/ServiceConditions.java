@@ -95,11 +95,20 @@ final class ServiceConditions {
         .anyMatch(kind -> kind != FaultKind.DEAD_HOST && kind != FaultKind.LASTING_PARTITION);
   }
 
-  /** Whether the set has to serve. */
+  /**
+   * Whether the set has to serve. A member with a closed port can neither lead nor be asked for its
+   * vote, but it still fetches and acknowledges writes.
+   */
   boolean hold(Predicate<String> isRunning) {
     Set<String> unable = new TreeSet<>(incomplete);
-    disabling().forEach(fault -> unable.add(fault.host()));
-    Predicate<String> canServe = isRunning.and(host -> !unable.contains(host));
-    return !hasUnfitPrimary && configs.stream().allMatch(config -> config.canServeWith(canServe));
+    Set<String> closed = new TreeSet<>();
+    disabling()
+        .forEach(
+            fault -> (fault.kind() == FaultKind.CLOSED_PORT ? closed : unable).add(fault.host()));
+    Predicate<String> acknowledges = isRunning.and(host -> !unable.contains(host));
+    Predicate<String> elects = acknowledges.and(host -> !closed.contains(host));
+    return !hasUnfitPrimary
+        && configs.stream()
+            .allMatch(config -> config.canElectWith(elects) && config.canCommitWith(acknowledges));
   }
 }

@@ -72,6 +72,8 @@ final class Runbook {
       case "memberBehind" -> resolveLag(finding, config, stage);
       case "frozen", "maintenance", "linkStopped" -> run(finding.commandHost(), command(finding));
       case "memberDown",
+          "memberUnreachable",
+          "takesNoConnections",
           "noPrimaryNoMajority",
           "commitPointHeld",
           "diskFull",

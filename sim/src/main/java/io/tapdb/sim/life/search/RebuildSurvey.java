@@ -16,7 +16,7 @@ import java.util.Set;
  */
 record RebuildSurvey(List<Host> hosts, boolean isAfterFullDisk) {
   private static final Set<FaultKind> ISOLATING =
-      Set.of(FaultKind.LASTING_PARTITION, FaultKind.STARVATION);
+      Set.of(FaultKind.LASTING_PARTITION, FaultKind.CLOSED_PORT, FaultKind.STARVATION);
 
   /**
    * One host.
