@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.health;
 
+import static java.util.function.Predicate.not;
+
 import io.tapdb.document.Printable;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -31,7 +33,7 @@ public final class FitnessFindings {
   private FitnessFindings() {}
 
   /** The findings of this member. */
-  public static List<Finding> own(Membership member, NodeData data) {
+  public static List<Finding> own(Membership member, NodeData data, ProcessFacts process) {
     DamageRecord damage = data.damage();
     HealingState healing = new HealingProbe(data, member).sample();
     SetView view = member.view();
@@ -39,7 +41,8 @@ public final class FitnessFindings {
     return Stream.of(
             DamageFinding.of(host, damage.all(), healing),
             ReadErrorFinding.of(host, damage.suspects()),
-            SearchFindings.rebuilding(host, member.searchStatus()).filter(any -> view.isReadable()))
+            SearchFindings.rebuilding(host, member.searchStatus()).filter(any -> view.isReadable()),
+            certificate(host, process).filter(not(CertificateFinding::isWarning)))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -47,7 +50,21 @@ public final class FitnessFindings {
   /** The warnings of this member that its primary repeats. */
   public static List<Finding> warnings(Membership member, NodeData data, ProcessFacts process) {
     OplogSettings oplog = data.oplog().space().settings();
-    return DiskRoomFinding.of(hostOf(member.view()), process.disk(), oplog).stream().toList();
+    String host = hostOf(member.view());
+    return Stream.of(
+            DiskRoomFinding.of(host, process.disk(), oplog),
+            certificate(host, process).filter(CertificateFinding::isWarning))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Whether a finding of any member is one of the {@link #warnings}. */
+  static boolean isWarning(Finding finding) {
+    return DiskRoomFinding.isOne(finding) || CertificateFinding.isWarning(finding);
+  }
+
+  private static Optional<Finding> certificate(String host, ProcessFacts process) {
+    return process.transport().expiring().map(expiry -> CertificateFinding.of(host, expiry));
   }
 
   private static String hostOf(SetView view) {

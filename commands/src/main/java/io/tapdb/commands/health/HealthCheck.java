@@ -58,7 +58,7 @@ public final class HealthCheck {
    */
   public HealthReport examine(SetView view, List<Finding> polled, ComparisonReport compared) {
     List<Finding> findings = new ArrayList<>(Diagnosis.of(symptoms.sample(view)));
-    findings.addAll(FitnessFindings.own(member, data));
+    findings.addAll(FitnessFindings.own(member, data, process));
     findings.addAll(FitnessFindings.warnings(member, data, process));
     findings.addAll(polled);
     findings.addAll(compared.problems());
@@ -75,8 +75,8 @@ public final class HealthCheck {
     findings.removeIf(DamageFinding::isHarmless);
     findings.stream().filter(TakeoverFindings::isOne).forEach(warnings::add);
     findings.removeIf(TakeoverFindings::isOne);
-    findings.stream().filter(DiskRoomFinding::isOne).forEach(warnings::add);
-    findings.removeIf(DiskRoomFinding::isOne);
+    findings.stream().filter(FitnessFindings::isWarning).forEach(warnings::add);
+    findings.removeIf(FitnessFindings::isWarning);
     Exposure.of(access.settings(), member.isInSet(), process)
         .map(Exposure::finding)
         .ifPresent(warnings::add);

@@ -67,7 +67,7 @@ public final class ReplSetHasEntriesCommand extends Command {
               isSurvey ? OplogQuery.readable(data.oplog(), asked) : asked,
               member.rollbackId());
       FitnessFindings.write(
-          FitnessFindings.own(member, data),
+          FitnessFindings.own(member, data, process),
           FitnessFindings.warnings(member, data, process),
           reply);
       invocation.reply(

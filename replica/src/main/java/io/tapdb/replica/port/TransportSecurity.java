@@ -3,6 +3,8 @@ package io.tapdb.replica.port;
 
 import io.tapdb.document.bson.DocWriter;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
 
 /** The certificates and keys of the process that a node runs in. */
 public interface TransportSecurity {
@@ -20,6 +22,18 @@ public interface TransportSecurity {
   /** Whether the node can log in to other members, or does not have to. */
   default boolean allowsOtherMembers() {
     return true;
+  }
+
+  /**
+   * A certificate that the node needs: its own, or an issuer's.
+   *
+   * @param daysLeft whole days; negative once it has expired
+   */
+  record Expiry(String subject, Instant notAfter, long daysLeft) {}
+
+  /** The certificate that expires first, if that is soon or past. */
+  default Optional<Expiry> expiring() {
+    return Optional.empty();
   }
 
   /** Writes its fields of {@code serverStatus.security}. */

@@ -3,6 +3,7 @@ package io.tapdb.server.security;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.port.NodeLog;
+import io.tapdb.replica.port.TransportSecurity.Expiry;
 import io.tapdb.server.config.SecurityOptions;
 import io.tapdb.server.config.SecuritySetting;
 import java.io.IOException;
@@ -168,6 +169,15 @@ final class CertificateWatch {
 
   boolean expiresSoon(X509Certificate certificate) {
     return daysLeft(certificate) < warningDays.getAsLong();
+  }
+
+  /** The certificate that expires first, if that is soon or past. */
+  Optional<Expiry> expiring() {
+    X509Certificate first = files.firstToExpire();
+    String subject = first.getSubjectX500Principal().getName();
+    return expiresSoon(first)
+        ? Optional.of(new Expiry(subject, TlsFiles.end(first), daysLeft(first)))
+        : Optional.empty();
   }
 
   private void warnOfExpiry() {

@@ -250,6 +250,11 @@ public final class NodeSecurity implements TransportSecurity, MemberSecurity, Au
   }
 
   @Override
+  public Optional<Expiry> expiring() {
+    return tls.flatMap(on -> on.watch().expiring());
+  }
+
+  @Override
   public void status(DocWriter into) {
     into.put("tlsMode", parameters.tlsMode.get().toString());
     tls.ifPresent(on -> on.status(into));

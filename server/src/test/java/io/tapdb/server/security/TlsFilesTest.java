@@ -225,6 +225,20 @@ class TlsFilesTest {
   }
 
   @Test
+  void healthLearnsOfACertificateFromThirtyDaysBeforeItsEnd() throws IOException {
+    CertificateWatch watch =
+        new CertificateWatch(options(Map.of()), () -> 30, MemberRule.NONE, () -> now, log::add);
+    Instant end = TlsFiles.end(node.certificate());
+    now = end.minus(Duration.ofDays(30));
+    assertThat(watch.expiring()).isEmpty();
+    now = end;
+    assertThat(watch.expiring().orElseThrow().daysLeft()).isZero();
+    now = end.plusMillis(1);
+    assertThat(watch.expiring().orElseThrow().daysLeft()).isNegative();
+    assertThat(watch.expiring().orElseThrow().notAfter()).isEqualTo(end);
+  }
+
+  @Test
   void membersAreKnownByOrganisationAttributesOrExtension() throws IOException {
     MemberRule same = MemberRule.sameOrganisation(new X500Principal("CN=x,OU=a,OU=b,O=Shop"));
     MemberRule named = MemberRule.withAttributes("OU=b, O=Shop");
