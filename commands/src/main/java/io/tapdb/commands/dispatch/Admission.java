@@ -53,7 +53,7 @@ public final class Admission {
           throw Refusals.ofState(
               ErrorCode.NOT_WRITABLE_PRIMARY,
               invocation.connection().expectsNotMaster() ? "not master" : "not primary",
-              view);
+              member);
       case BY_READ_PREFERENCE -> {
         if (!ReadPreference.allowsSecondary(invocation.command())) {
           throw Refusals.ofState(
@@ -61,7 +61,7 @@ public final class Admission {
               invocation.connection().expectsNotMaster()
                   ? "not master and slaveOk=false"
                   : "not primary and secondaryOk=false",
-              view);
+              member);
         }
         checkReadable(view);
       }
@@ -76,14 +76,14 @@ public final class Admission {
     return phase == LeaderPhase.WRITABLE || phase == LeaderPhase.STEPPING_DOWN;
   }
 
-  private static void checkReadable(SetView view) {
+  private void checkReadable(SetView view) {
     if (!view.state().isReadable()) {
       throw Refusals.ofState(
           ErrorCode.NOT_PRIMARY_OR_SECONDARY,
           view.state() == MemberState.RECOVERING
               ? "node is recovering"
               : "node is not in primary or recovering state",
-          view);
+          member);
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.health;
 
+import io.tapdb.replica.member.Refusals;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.ConfigLevel;
@@ -36,6 +37,15 @@ final class Diagnosis {
 
   /** All findings, the most important first; empty if the set is healthy. */
   static List<Finding> of(Symptoms seen) {
+    if (!seen.whyUnplaced().isEmpty()) {
+      String text =
+          Refusals.UNPLACED
+              + ": "
+              + seen.whyUnplaced()
+              + ". It keeps looking. Its own name must resolve on its machine, to an address on"
+              + " which it listens. If it is none of the listed hosts, it was removed";
+      return List.of(new Finding("selfNotFound", text, Doc.EMPTY));
+    }
     Optional<SetConfig> config = seen.view().config();
     if (config.isEmpty() && !seen.whyUnformed().isEmpty()) {
       String text = "the set has not formed, or this node has not joined it: " + seen.whyUnformed();

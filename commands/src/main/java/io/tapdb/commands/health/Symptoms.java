@@ -21,6 +21,7 @@ import java.util.List;
  * @param levels which members support the feature level of the data
  * @param whyUnformed why the node is not in the set of its list of members; empty if it is, or has
  *     no list
+ * @param whyUnplaced why the node has not found itself in its configuration; else empty
  * @param steadyMillis the current monotonic time
  */
 record Symptoms(
@@ -32,6 +33,7 @@ record Symptoms(
     Waiting waiting,
     Levels levels,
     String whyUnformed,
+    String whyUnplaced,
     long steadyMillis) {
 
   /**

@@ -45,6 +45,7 @@ public final class SymptomsProbe {
         new Symptoms.Waiting(waiters.olderThan(Symptoms.Waiting.USUAL_MILLIS), writePath.sample()),
         new Symptoms.Levels(levels.current(), member.reportedLevels()),
         member.whyUnformed(),
+        member.whyUnplaced(),
         TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
   }
 }

@@ -64,7 +64,7 @@ abstract class SetCommand extends Command {
   final SetView initiated() {
     SetView view = member.view();
     if (view.config().isEmpty()) {
-      throw Refusals.notInitiated();
+      throw Refusals.notInitiated(member);
     }
     return view;
   }

@@ -346,9 +346,9 @@ final class ConfigChange {
     }
   }
 
-  private static TapdbException unfit(SetView view, boolean force) {
+  private TapdbException unfit(SetView view, boolean force) {
     if (view.config().isEmpty()) {
-      return Refusals.notInitiated();
+      return Refusals.notInitiated(member);
     }
     if (force) {
       return view.self().isPresent() && view.self().get().isArbiter()

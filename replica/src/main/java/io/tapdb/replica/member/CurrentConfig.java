@@ -13,6 +13,7 @@ import io.tapdb.replica.port.NodePorts;
 import io.tapdb.replica.port.SetView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,6 +37,9 @@ final class CurrentConfig {
 
   /** The configuration that is being searched for this member. */
   private ConfigVersion lookedUp;
+
+  /** The configuration that was searched last; read by any thread. */
+  private volatile SetConfig searched;
 
   CurrentConfig(
       Member member,
@@ -78,6 +82,19 @@ final class CurrentConfig {
     return stored != null || lookedUp != null;
   }
 
+  /** See {@link Membership#whyUnplaced}; on any thread. */
+  String whyUnplaced() {
+    SetConfig config = searched;
+    if (config == null) {
+      return "";
+    }
+    List<String> doubts = search.doubts(config);
+    if (!doubts.isEmpty()) {
+      return "it cannot reach " + String.join(", ", doubts);
+    }
+    return member.view().config().isEmpty() ? "it is still asking the listed hosts" : "";
+  }
+
   /** Installs a configuration as soon as this member's place in it is known. */
   void adopt(SetConfig config) {
     if (config.version().equals(lookedUp)) {
@@ -85,6 +102,7 @@ final class CurrentConfig {
       return;
     }
     lookedUp = config.version();
+    searched = config;
     search.find(
         config,
         place -> {

@@ -280,11 +280,6 @@ public final class Member implements Membership, DataEvents {
   }
 
   @Override
-  public String formerSet() {
-    return "";
-  }
-
-  @Override
   public RecoveryHistory recoveryHistory() {
     return data.recoveryHistory();
   }
@@ -407,6 +402,11 @@ public final class Member implements Membership, DataEvents {
   @Override
   public String whyUnformed() {
     return whyUnformed;
+  }
+
+  @Override
+  public String whyUnplaced() {
+    return config.whyUnplaced();
   }
 
   void whyUnformed(String reason) {

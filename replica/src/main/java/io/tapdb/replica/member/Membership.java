@@ -124,6 +124,14 @@ public interface Membership {
     return "";
   }
 
+  /**
+   * Why this node has a configuration, but does not know which of its members it is; empty if it
+   * knows that, knows that it is none of them, or has no configuration.
+   */
+  default String whyUnplaced() {
+    return "";
+  }
+
   /** Answers a node that looks for its set. */
   default void describe(Consumer<NodeReport> reply) {
     throw new TapdbException(ErrorCode.NO_REPLICATION_ENABLED, "not running with --replSet");

@@ -8,9 +8,11 @@ import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.Workers;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.bson.types.ObjectId;
@@ -30,7 +32,11 @@ final class SelfDiscovery {
   private final Workers workers;
   private final Executor loop;
   private final ObjectId processId;
-  private final Set<HostPort> own = new HashSet<>();
+  private final Set<HostPort> own = ConcurrentHashMap.newKeySet();
+
+  /** Why the last question to a host had no answer. */
+  private final Map<HostPort, String> unreached = new ConcurrentHashMap<>();
+
   private boolean sure = true;
 
   SelfDiscovery(Peers peers, Workers workers, Executor loop, ObjectId processId) {
@@ -66,6 +72,21 @@ final class SelfDiscovery {
   /** Whether every host answered the last search that did not find this node. */
   boolean isSure() {
     return sure;
+  }
+
+  /**
+   * The listed hosts that may be this node, each with the reason why it has not answered; none if
+   * this node knows an address of its own. On any thread.
+   */
+  List<String> doubts(SetConfig config) {
+    List<String> doubts = new ArrayList<>();
+    for (var member : config.members()) {
+      String reason = unreached.get(member.host());
+      if (reason != null && own.isEmpty()) {
+        doubts.add(member.host() + " (" + reason + ")");
+      }
+    }
+    return doubts;
   }
 
   private int place(SetConfig config) {
@@ -111,7 +132,7 @@ final class SelfDiscovery {
           ANSWER_MILLIS,
           Peers.ReplyListener.of(
               reply -> loop.execute(() -> answered(host, isOurs(reply))),
-              reason -> loop.execute(Round.this::failed)));
+              reason -> loop.execute(() -> failed(host, reason))));
     }
 
     private boolean isOurs(Doc reply) {
@@ -120,13 +141,15 @@ final class SelfDiscovery {
     }
 
     private void answered(HostPort host, boolean ours) {
+      unreached.remove(host);
       if (ours) {
         own.add(host);
       }
       oneLess();
     }
 
-    private void failed() {
+    private void failed(HostPort host, String reason) {
+      unreached.put(host, reason);
       unreachable = true;
       oneLess();
     }

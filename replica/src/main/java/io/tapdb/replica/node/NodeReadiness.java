@@ -4,6 +4,7 @@ package io.tapdb.replica.node;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.replica.health.Readiness;
 import io.tapdb.replica.member.Membership;
+import io.tapdb.replica.member.Refusals;
 import io.tapdb.replica.port.SetView;
 import java.util.Optional;
 
@@ -33,6 +34,9 @@ public final class NodeReadiness {
         && (!member.isInSet()
             || inSet.check(member.view().core(), member.progress().own().applied()))) {
       return Optional.of(member.role().whyUnready()).filter(why -> !why.isEmpty());
+    }
+    if (!member.whyUnplaced().isEmpty()) {
+      return Optional.of(Refusals.UNPLACED + (withHosts ? ": " + member.whyUnplaced() : ""));
     }
     String unformed = member.whyUnformed();
     if (!unformed.isEmpty()) {

@@ -3,6 +3,7 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import java.util.LinkedHashMap;
@@ -53,6 +54,31 @@ final class SetHealthTest {
   void aSetThatWasNotInitiatedIsNamed() {
     try (TestSet set = TestSet.of(1, TESTING)) {
       assertThat(problems(set.member(0))).containsOnlyKeys("notInitiated");
+    }
+  }
+
+  @Test
+  void aMemberThatCannotReachItsOwnNameIsNeitherNewNorRemoved() {
+    try (TestSet set = set(3)) {
+      set.advance(5000);
+      TestMember lost = secondary(set);
+      set.hideFromItself(lost, true);
+      lost.kill();
+      lost.restart();
+      set.advance(100);
+      assertThat(problems(lost)).containsOnlyKeys("selfNotFound");
+      for (long millis : new long[] {5000, 200_000}) {
+        set.advance(millis);
+        assertThat(problems(lost)).containsOnlyKeys("selfNotFound");
+        assertThat(problems(lost).get("selfNotFound")).contains("cannot reach " + lost.host());
+        for (String command : List.of("replSetHealth", "replSetGetStatus", "listDatabases")) {
+          assertThat(lost.run("admin", "{" + command + ": 1}").toString())
+              .doesNotContain("rs.initiate", "rs.add");
+        }
+      }
+      set.hideFromItself(lost, false);
+      set.advance(20_000);
+      assertThat(problems(lost)).isEmpty();
     }
   }
 
