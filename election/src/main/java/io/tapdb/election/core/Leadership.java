@@ -87,13 +87,23 @@ final class Leadership {
     }
   }
 
-  /** Whether a newly added member has caught up; an arbiter only has to be up. */
-  private static boolean isReady(Peer peer) {
+  /** Whether a newly added member has its data and replicates; an arbiter only has to be up. */
+  private boolean isReady(Peer peer) {
     return switch (peer.state()) {
-      case SECONDARY, RECOVERING, ROLLBACK -> !peer.member().isArbiter();
+      case SECONDARY, RECOVERING, ROLLBACK -> !peer.member().isArbiter() && replicates(peer);
       case ARBITER -> peer.member().isArbiter();
       default -> false;
     };
+  }
+
+  /**
+   * A member names a sync source only once their oplogs have matched. One that brings the data of
+   * another history never gets so far, and its vote would be missing from every majority.
+   */
+  private boolean replicates(Peer peer) {
+    String source = peer.standing().syncSource();
+    return core.config().members().stream()
+        .anyMatch(each -> !each.newlyAdded() && each.host().toString().equals(source));
   }
 
   void caughtUp(long entries) {

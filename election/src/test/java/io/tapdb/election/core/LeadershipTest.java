@@ -8,6 +8,8 @@ import io.tapdb.election.config.Configs;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.core.CoreRefusal.Kind;
+import io.tapdb.election.message.HeartbeatReply;
+import io.tapdb.election.message.HeartbeatReply.Standing;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
@@ -15,6 +17,7 @@ import io.tapdb.election.view.CandidateMetrics;
 import io.tapdb.election.view.CoreView.LeaderPhase;
 import io.tapdb.election.view.MemberView;
 import io.tapdb.oplog.OpTime;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Member 0 as primary, from its election until it steps down. */
@@ -228,7 +231,7 @@ class LeadershipTest {
   }
 
   @Test
-  void aNewlyAddedMemberCountsOnceItHasItsData() {
+  void aNewlyAddedMemberCountsOnceItHasItsDataAndReplicates() {
     SetConfig config = Configs.ordinary(4);
     config = Configs.with(config, config.members().get(3).withNewlyAdded(true));
     SingleCore bench = SingleCore.of(config).leading();
@@ -236,6 +239,13 @@ class LeadershipTest {
     bench.beats(3, MemberState.STARTUP2, 1, OpTime.NULL);
     assertThat(bench.has(Effect.Reconfigure.class)).isFalse();
     bench.beats(3, MemberState.SECONDARY, 1, SingleCore.FIRST);
+    assertThat(bench.has(Effect.Reconfigure.class)).as("without a sync source").isFalse();
+    Standing following =
+        new Standing(MemberState.SECONDARY, 1, 0, 0, Configs.host(0).toString(), true);
+    HeartbeatReply reply =
+        new HeartbeatReply(
+            "rs", following, Optional.empty(), Position.NONE, config.version(), Optional.empty());
+    bench.on(new Event.HeartbeatAnswered(3, reply, 1));
     SetConfig next = bench.only(Effect.Reconfigure.class).next();
     assertThat(next.version()).isEqualTo(new ConfigVersion(2, 1));
     assertThat(next.members().get(3).newlyAdded()).isFalse();
