@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.health;
 
-import io.tapdb.replica.member.Refusals;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.ConfigLevel;
@@ -13,6 +12,7 @@ import io.tapdb.election.view.CoreView.Role;
 import io.tapdb.election.view.MemberView;
 import io.tapdb.replica.health.Finding;
 import io.tapdb.replica.level.ReportedLevels;
+import io.tapdb.replica.member.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +58,10 @@ final class Diagnosis {
               "this node has no replica set configuration: run replSetInitiate on one node, or add"
                   + " this one to a set that has a primary",
               new DocWriter().build()));
+    }
+    if (seen.view().self().isEmpty()) {
+      // it sends no heartbeats, so it knows nothing of the others; see RemovalFinding
+      return List.of();
     }
     Diagnosis diagnosis = new Diagnosis(seen, config.get());
     diagnosis.primary();
@@ -164,12 +168,6 @@ final class Diagnosis {
   }
 
   private void self() {
-    if (seen.view().self().isEmpty()) {
-      add(
-          "removed",
-          "this node is not listed in the configuration of its set; reads and writes are refused",
-          new DocWriter().put("configVersion", (long) config.version().version()));
-    }
     if (role().tooStale()) {
       add(
           "tooStale",

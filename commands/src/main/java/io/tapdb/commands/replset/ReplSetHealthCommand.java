@@ -7,11 +7,13 @@ import io.tapdb.commands.dispatch.Invocation;
 import io.tapdb.commands.health.FitnessFindings;
 import io.tapdb.commands.health.HealthCheck;
 import io.tapdb.commands.health.HealthReport;
+import io.tapdb.commands.health.RemovalFinding;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.links.report.LinkHealth;
+import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.compare.Comparison;
 import io.tapdb.replica.compare.ComparisonReport;
 import io.tapdb.replica.health.Finding;
@@ -41,6 +43,9 @@ public final class ReplSetHealthCommand extends SetCommand {
 
   /** The primary may itself wait for a member. */
   private static final long PRIMARY_MILLIS = 2 * MEMBER_MILLIS;
+
+  /** A removed member has to connect first. */
+  private static final long REMOVED_MILLIS = 2 * MEMBER_MILLIS;
 
   private final Workers workers;
   private final HealthCheck check;
@@ -72,10 +77,13 @@ public final class ReplSetHealthCommand extends SetCommand {
   @Override
   void run(Invocation invocation, Arguments arguments) {
     boolean asks = !arguments.first().sameBytes(OWN);
+    SetView before = member().view();
     poll(
         invocation,
+        before,
         polled -> {
-          SetView view = member().view();
+          // only the poll has the finding of a removed member
+          SetView view = isRemoved(before) || isRemoved(member().view()) ? before : member().view();
           ComparisonReport compared = comparison.report();
           HealthReport own = check.examine(view, polled, compared);
           Consumer<HealthReport> done =
@@ -91,7 +99,7 @@ public final class ReplSetHealthCommand extends SetCommand {
   }
 
   /** Finds what only other members can tell. Both polls may wait for one, so they run together. */
-  private void poll(Invocation invocation, Consumer<List<Finding>> done) {
+  private void poll(Invocation invocation, SetView view, Consumer<List<Finding>> done) {
     List<Finding> ofLinks = new CopyOnWriteArrayList<>();
     List<Finding> ofMembers = new CopyOnWriteArrayList<>();
     AtomicInteger running = new AtomicInteger(2);
@@ -101,7 +109,6 @@ public final class ReplSetHealthCommand extends SetCommand {
             done.accept(Stream.concat(ofMembers.stream(), ofLinks.stream()).toList());
           }
         };
-    SetView view = member().view();
     if (view.state() == MemberState.PRIMARY) {
       MemberPoll.ask(
           peers,
@@ -112,6 +119,17 @@ public final class ReplSetHealthCommand extends SetCommand {
             ofMembers.addAll(FitnessFindings.ofOthers(view, answers));
             invocation.guarding(workers).execute(ended);
           });
+    } else if (isRemoved(view) && member().whyUnplaced().isEmpty()) {
+      OpTime last = member().progress().own().written().opTime();
+      MemberPoll.ask(
+          peers,
+          view,
+          OplogQuery.of(List.of(last)),
+          REMOVED_MILLIS,
+          answers -> {
+            ofMembers.add(RemovalFinding.of(view.config().orElseThrow(), last, answers));
+            invocation.guarding(workers).execute(ended);
+          });
     } else {
       ended.run();
     }
@@ -120,6 +138,10 @@ public final class ReplSetHealthCommand extends SetCommand {
           ofLinks.addAll(found);
           ended.run();
         });
+  }
+
+  private static boolean isRemoved(SetView view) {
+    return view.config().isPresent() && view.self().isEmpty();
   }
 
   private DocWriter withScrub(DocWriter reply) {

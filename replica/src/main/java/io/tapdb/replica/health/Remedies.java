@@ -23,7 +23,6 @@ public final class Remedies {
               ? admin("resync: 1") + "  // on " + Printable.name(facts.get("host").string())
               : admin("resync: 1, from: \"HOST:PORT\", force: true")
                   + "  // on a member that is wrong";
-      case "removed" -> "rs.add(\"HOST:PORT\")  // this node, on the primary";
       case "replicasMissing" ->
           facts.get("spares").int32() > 0 ? "" : "rs.add(\"HOST:PORT\")  // a new node";
       case "spareWaits" ->

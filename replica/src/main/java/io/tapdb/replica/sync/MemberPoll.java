@@ -34,7 +34,7 @@ public final class MemberPoll {
   }
 
   /**
-   * Asks the members that are up.
+   * Asks the members that are up. A removed node cannot know which those are, and asks all.
    *
    * @param done gets an answer for each other member, in the order of the configuration
    */
@@ -52,7 +52,8 @@ public final class MemberPoll {
     for (int i = 0; i < others.size(); i++) {
       Member member = others.get(i);
       Peers.ReplyListener listener = poll.listener(i, member.host());
-      if (view.core().member(member.id()).map(MemberView::isUp).orElse(false)) {
+      if (view.self().isEmpty()
+          || view.core().member(member.id()).map(MemberView::isUp).orElse(false)) {
         peers.call(member.host(), command, timeoutMillis, listener);
       } else {
         listener.failed("it does not answer heartbeats");

@@ -35,7 +35,7 @@ public final class OplogQuery {
    */
   public record Answer(
       List<OpTime> had, OpTime first, OpTime last, OpTime durable, int rollbackId) {
-    static Answer read(Doc reply) {
+    public static Answer read(Doc reply) {
       return new Answer(
           optimes(reply, "had"),
           OpTimeField.read(reply.get("first")),
@@ -47,7 +47,7 @@ public final class OplogQuery {
 
   private OplogQuery() {}
 
-  static Doc of(List<OpTime> entries) {
+  public static Doc of(List<OpTime> entries) {
     return of(Value.of(1), entries);
   }
 

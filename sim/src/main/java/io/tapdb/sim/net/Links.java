@@ -17,6 +17,7 @@ public final class Links {
   private final Coverage coverage;
   private final List<List<Link>> links = new ArrayList<>();
   private NetworkFaultRates faultRates = NetworkFaultRates.FAIR;
+  private int largestMessage = Integer.MAX_VALUE;
 
   /** One direction between two places. */
   private static final class Link {
@@ -102,6 +103,15 @@ public final class Links {
       coverage.count(Coverage.Event.MESSAGE_LOST);
     }
     return !lost;
+  }
+
+  void largestMessage(int bytes) {
+    largestMessage = bytes;
+  }
+
+  /** Whether a message of a stream is small enough to arrive. */
+  boolean fits(byte[] message) {
+    return message.length <= largestMessage;
   }
 
   boolean isDoubled() {

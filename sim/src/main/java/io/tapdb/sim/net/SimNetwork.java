@@ -341,6 +341,11 @@ public final class SimNetwork {
     }
   }
 
+  /** Lets each stream stall at its first larger message, as a wrong MTU does. */
+  public void dropStreamMessagesOver(int bytes) {
+    links.largestMessage(bytes);
+  }
+
   /** Changes the fault rates from now on. */
   public void faultRates(NetworkFaultRates faultRates) {
     links.faultRates(faultRates);

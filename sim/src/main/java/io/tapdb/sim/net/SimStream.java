@@ -85,6 +85,7 @@ final class SimStream {
           && verdict() == Firewall.Verdict.PASS
           && listener != null
           && arrived > 0
+          && network.links().fits(coming.element())
           && !network.links().isCut(other().place, place)
           && verdict() == Firewall.Verdict.PASS) {
         arrived--;

@@ -197,6 +197,11 @@ public final class TestSet implements AutoCloseable {
     }
   }
 
+  /** Lets each stream stall at its first larger message, while heartbeats still pass. */
+  void dropStreamMessagesOver(int bytes) {
+    world.network.dropStreamMessagesOver(bytes);
+  }
+
   /** Keeps a member from reaching its own address, as when its name cannot be resolved yet. */
   public void hideFromItself(TestMember member, boolean isHidden) {
     cut(member, member, isHidden);
