@@ -41,6 +41,7 @@ public final class FitnessFindings {
     return Stream.of(
             DamageFinding.of(host, damage.all(), healing),
             ReadErrorFinding.of(host, damage.suspects()),
+            SilentSourceFinding.of(host, view, member.replicationMetrics().silentSource),
             SearchFindings.rebuilding(host, member.searchStatus()).filter(any -> view.isReadable()),
             certificate(host, process).filter(not(CertificateFinding::isWarning)))
         .flatMap(Optional::stream)

@@ -60,6 +60,7 @@ public final class DataMetrics {
   public final LongAdder becameSecondary = new LongAdder();
 
   public final TermStart newestTerm = new TermStart();
+  public final SilentSource silentSource = new SilentSource();
 
   /**
    * Entries applied after the last initial sync installed its copy, until this member had caught up

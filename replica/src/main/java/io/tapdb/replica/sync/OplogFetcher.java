@@ -4,6 +4,7 @@ package io.tapdb.replica.sync;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.core.Event;
+import io.tapdb.election.view.MemberView;
 import io.tapdb.oplog.Divergence;
 import io.tapdb.oplog.OpTime;
 import java.util.Optional;
@@ -99,6 +100,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
   /** Stops fetching; nothing is appended after this. */
   void stop() {
     active = false;
+    context.metrics().silentSource.end();
     leave();
   }
 
@@ -185,6 +187,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
       return;
     }
     long silentMillis = (now() - follower.receivedAtNanos()) / NANOS_PER_MILLI;
+    noteSilence(silentMillis);
     if (silentMillis > (follower.isMatched() ? context.silenceMillis() : openMillis())) {
       leaveFor("it is silent", UNREACHABLE_MILLIS);
     } else if (among == null && follower.isMatched()) {
@@ -194,6 +197,14 @@ final class OplogFetcher implements OplogReceiver.Owner {
       } else if (forced == null) {
         changeIfNearer();
       }
+    }
+  }
+
+  private void noteSilence(long silentMillis) {
+    Optional<MemberView> source = context.view().core().member(follower.source().id());
+    if (source.isPresent()) {
+      SilentSource watch = context.metrics().silentSource;
+      watch.look(source.get(), silentMillis, context.silenceMillis(), now() / NANOS_PER_MILLI);
     }
   }
 
@@ -345,6 +356,9 @@ final class OplogFetcher implements OplogReceiver.Owner {
   @Override
   public void received(OplogReceiver from, SourceFacts facts, boolean withEntries) {
     from.receivedAt(now());
+    if (withEntries || from.isWaitingForRoom() || !facts.last().isAfter(context.oplog().last())) {
+      context.metrics().silentSource.end();
+    }
     news.received(from.source().id(), facts, withEntries, context.silenceMillis());
   }
 
@@ -358,6 +372,7 @@ final class OplogFetcher implements OplogReceiver.Owner {
     if (from != follower) {
       return;
     }
+    context.metrics().silentSource.end();
     OpTime last = context.oplog().last();
     Divergence.Verdict verdict =
         Divergence.beforeSearch(

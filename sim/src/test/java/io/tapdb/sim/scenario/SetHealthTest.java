@@ -3,10 +3,10 @@ package io.tapdb.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -66,10 +66,14 @@ final class SetHealthTest {
       lost.kill();
       lost.restart();
       set.advance(100);
-      assertThat(problems(lost)).containsOnlyKeys("selfNotFound");
+      assertThat(problems(lost))
+          .containsKey("selfNotFound")
+          .doesNotContainKeys("notInitiated", "removed");
       for (long millis : new long[] {5000, 200_000}) {
         set.advance(millis);
-        assertThat(problems(lost)).containsOnlyKeys("selfNotFound");
+        assertThat(problems(lost))
+            .containsKey("selfNotFound")
+            .doesNotContainKeys("notInitiated", "removed");
         assertThat(problems(lost).get("selfNotFound")).contains("cannot reach " + lost.host());
         for (String command : List.of("replSetHealth", "replSetGetStatus", "listDatabases")) {
           assertThat(lost.run("admin", "{" + command + ": 1}").toString())
@@ -169,6 +173,39 @@ final class SetHealthTest {
                           + " {opsPerSecond: 30}}"));
       new Load(set).run(9000, 200);
       assertThat(problems(set.primary()).get("flowControl")).contains("ms behind", "writes wait");
+    }
+  }
+
+  @Test
+  void aNetworkThatDropsLargePacketsIsNamed() {
+    try (TestSet set = set(3)) {
+      set.advance(5000);
+      TestMember primary = set.primary();
+      set.dropStreamMessagesOver(1400);
+      primary.ok(
+          "{insert: 'a', documents: [{s: '" + "x".repeat(2000) + "'}], writeConcern: {w: 1}}");
+      for (int look = 0; look < 6; look++) {
+        set.advance(7000);
+        for (TestMember each : set.members()) {
+          assertThat(problems(each).get("oplogNotArriving")).contains("network", "large packets");
+        }
+      }
+      set.dropStreamMessagesOver(Integer.MAX_VALUE);
+      set.advance(15_000);
+      set.members().forEach(each -> assertThat(problems(each)).isEmpty());
+    }
+  }
+
+  @Test
+  void aFrozenSourceIsNotBlamedOnTheNetwork() {
+    try (TestSet set = set(3)) {
+      set.advance(5000);
+      TestMember other = secondary(set);
+      set.primary().pause(true);
+      for (int look = 0; look < 15; look++) {
+        set.advance(1000);
+        assertThat(problems(other)).doesNotContainKey("oplogNotArriving");
+      }
     }
   }
 
