@@ -63,7 +63,7 @@ class DiscardedWritesTest {
             "test.c {\"_id\": 4}",
             "other.d {\"_id\": 1, \"x\": 1}");
     assertThat(summary.documents()).isEqualTo(3);
-    assertThat(summary.firstWallMillis()).isEqualTo(1_700_000_000_000L);
+    assertThat(summary.firstWallMillis()).isEqualTo(2_200_000_000_000L);
     assertThat(summary.entries())
         .isEqualTo(Map.of("update", 2L, "delete", 2L, "insert", 3L, "create", 1L));
   }

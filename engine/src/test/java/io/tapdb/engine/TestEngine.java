@@ -110,7 +110,9 @@ public final class TestEngine {
   private Transaction transaction;
   private Operation operation = Operation.UNSTOPPABLE;
   private volatile Runnable onAppended = () -> {};
-  private long millis = 1_700_000_000_000L;
+
+  /** In 2039, when a signed comparison of timestamps fails. */
+  private long millis = 2_200_000_000_000L;
 
   /** An engine whose background work is done on the calling thread. */
   public TestEngine() {

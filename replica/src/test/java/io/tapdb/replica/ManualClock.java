@@ -5,7 +5,8 @@ import io.tapdb.replica.port.NodeClock;
 
 /** A clock that only advances when a test moves it, or by a step at every reading. */
 public final class ManualClock implements NodeClock {
-  private static final long START_MILLIS = 1_750_000_000_000L;
+  /** 2042-06-15T15:06:40Z, when a signed comparison of timestamps fails. */
+  private static final long START_MILLIS = 2_286_457_600_000L;
 
   private long millis = START_MILLIS;
   private long nanos;

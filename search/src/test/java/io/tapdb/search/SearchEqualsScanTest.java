@@ -46,7 +46,7 @@ class SearchEqualsScanTest {
   @Tag("full")
   void showingLaterVersionsToAnEarlierSnapshotIsFound() {
     assertFound(
-        Mutant.of(INDEX + "Overlay", "upTo = Math.max(watermarks.newest(), at)", "upTo = at")
+        Mutant.of(INDEX + "Overlay", "upTo = later(watermarks.newest(), at)", "upTo = at")
             // the overlay's own check would stop it first
             .and(INDEX + "Overlay", "!Invariant.THOROUGH || from == null", "true"));
   }
@@ -61,7 +61,7 @@ class SearchEqualsScanTest {
   @Test
   @Tag("full")
   void anOverlayThatOmitsChangesIsStoppedAtItsCause() {
-    Mutant faulty = Mutant.of(INDEX + "Overlay", "handle.totals().changed() <= same", "same > 0");
+    Mutant faulty = Mutant.of(INDEX + "Overlay", "!isAfter(handle.totals().changed(), same)", "same != 0");
 
     assertThatThrownBy(() -> faulty.run(() -> runSeeds(4)))
         .hasMessageContaining("a search overlay covers every change that its index lacks")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.catalog;
 
+import static io.tapdb.document.TimestampOrder.later;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
@@ -335,7 +337,7 @@ public final class Catalog {
         cluster,
         writeBlock,
         nextTable + tablesUsed,
-        Math.max(version, collection.version()),
+        later(version, collection.version()),
         rest.heap.plus(HeapSizes.of(collection)));
   }
 
@@ -346,7 +348,7 @@ public final class Catalog {
         cluster,
         writeBlock,
         nextTable,
-        Math.max(version, timestamp),
+        later(version, timestamp),
         heap.minus(HeapSizes.of(collection)));
   }
 
@@ -360,7 +362,7 @@ public final class Catalog {
         cluster,
         writeBlock,
         nextTable,
-        Math.max(version, view.version()),
+        later(version, view.version()),
         rest.heap.plus(HeapSizes.of(view)));
   }
 
@@ -371,18 +373,18 @@ public final class Catalog {
         cluster,
         writeBlock,
         nextTable,
-        Math.max(version, timestamp),
+        later(version, timestamp),
         heap.minus(HeapSizes.of(view)));
   }
 
   Catalog with(ClusterRoles roles) {
     return new Catalog(
-        collections, views, roles, writeBlock, nextTable, Math.max(version, roles.version()), heap);
+        collections, views, roles, writeBlock, nextTable, later(version, roles.version()), heap);
   }
 
   Catalog with(WriteBlock block) {
     return new Catalog(
-        collections, views, cluster, block, nextTable, Math.max(version, block.version()), heap);
+        collections, views, cluster, block, nextTable, later(version, block.version()), heap);
   }
 
   static byte[] key(UUID uuid) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
@@ -53,11 +56,11 @@ record ChangeRows(List<Long> records, int rows, long upTo) {
         EntryCursor rows = newest.scan(table, new KeyRange(from(after + 1), null), false)) {
       for (; rows.next(); count++) {
         long at = timestamp(rows.key());
-        if (at != last && last < upTo && timestamp(rows.value()) > last) {
+        if (at != last && isBefore(last, upTo) && isAfter(timestamp(rows.value()), last)) {
           return null;
         }
-        if (at > upTo || (at != last && count >= enough)) {
-          end = at > upTo ? upTo : last;
+        if (isAfter(at, upTo) || (at != last && count >= enough)) {
+          end = isAfter(at, upTo) ? upTo : last;
           break;
         }
         last = at;

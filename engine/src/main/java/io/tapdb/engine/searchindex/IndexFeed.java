@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+import static io.tapdb.document.TimestampOrder.later;
+
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -85,7 +90,7 @@ final class IndexFeed {
 
   private void requireFitting(Watermarks found, SearchIndexEntry of) throws IndexFiles.Damaged {
     long now = handle.shared().store().published().timestamp();
-    if (found.newest() > now) {
+    if (isAfter(found.newest(), now)) {
       throw new IndexFiles.Damaged("its files are newer than the data", null);
     }
     if (!of.id().equals(handle.index().id())) {
@@ -127,9 +132,9 @@ final class IndexFeed {
    * @return whether there may be more to do up to there
    */
   boolean round(long wanted, Operation operation) throws IOException {
-    long reachable = Math.min(wanted, handle.shared().stable());
-    long at = watermarks == null ? reachable : Math.max(reachable, watermarks.newest());
-    if (at < handle.index().since() || (isBuilt() && !isBehind(reachable))) {
+    long reachable = earlier(wanted, handle.shared().stable());
+    long at = watermarks == null ? reachable : later(reachable, watermarks.newest());
+    if (isBefore(at, handle.index().since()) || (isBuilt() && !isBehind(reachable))) {
       return false;
     }
     try (Snapshot snapshot = handle.shared().store().openNear(at)) {
@@ -157,9 +162,8 @@ final class IndexFeed {
         throw WATERMARKS_RISE.violated("%s after %s", next, watermarks);
       }
       // after a restart, the files know of more that is stable than the store does
-      long stable =
-          Math.max(handle.shared().stable(), watermarks == null ? 0 : watermarks.newest());
-      if (next.newest() > stable) {
+      long stable = later(handle.shared().stable(), watermarks == null ? 0 : watermarks.newest());
+      if (isAfter(next.newest(), stable)) {
         throw ONLY_STABLE.violated("%s with %d stable", next, stable);
       }
     }
@@ -169,7 +173,7 @@ final class IndexFeed {
   /** Whether a change up to that timestamp may be missing. */
   boolean isBehind(long timestamp) {
     Watermarks now = watermarks;
-    return now == null || now.complete() < Math.min(timestamp, handle.totals().changed());
+    return now == null || isBefore(now.complete(), earlier(timestamp, handle.totals().changed()));
   }
 
   private void fill(Snapshot snapshot, Operation operation) throws IOException {
@@ -221,7 +225,7 @@ final class IndexFeed {
     if (lacking.isEmpty() && swept == Watermarks.BUILT) {
       return false;
     }
-    long stable = Math.max(handle.shared().stable(), watermarks.newest());
+    long stable = later(handle.shared().stable(), watermarks.newest());
     try (Snapshot snapshot = handle.shared().store().openNear(stable)) {
       if (handle.present() == null) {
         return false;

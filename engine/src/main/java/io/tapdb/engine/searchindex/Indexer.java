@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+
 import io.tapdb.document.Operation;
 import io.tapdb.engine.admission.io.Preemption;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -69,7 +71,7 @@ final class Indexer {
         || indexes.areNone()) {
       summedUpAt = nowMillis;
       summary = SearchSummary.of(shared.catalogs().newest().having(Trait.SEARCHED), indexes);
-      boundBacklogs(Math.min(oldestSnapshot, shared.stable()));
+      boundBacklogs(earlier(oldestSnapshot, shared.stable()));
     }
     return more;
   }

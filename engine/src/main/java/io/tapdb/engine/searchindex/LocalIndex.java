@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.search.syntax.SearchSyntax;
@@ -391,7 +393,7 @@ final class LocalIndex {
 
   /** Whether enough rows can go that neither its files nor a snapshot needs. */
   boolean isTrimmable(long oldestSnapshot) {
-    return trimmable != 0 && trimmable <= oldestSnapshot;
+    return trimmable != 0 && !isAfter(trimmable, oldestSnapshot);
   }
 
   /** The timestamp up to which they can go. */

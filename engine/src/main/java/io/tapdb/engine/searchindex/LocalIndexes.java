@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.later;
+
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
@@ -171,7 +175,7 @@ final class LocalIndexes {
     long newSince =
         opened(SearchIndexHandle.prefix(handle.collection(), handle.index())).stream()
             .mapToLong(earlier -> earlier.history().newSince())
-            .reduce(handle.index().since(), Math::min);
+            .reduce(handle.index().since(), TimestampOrder::earlier);
     return new BuildHistory(newSince, false);
   }
 
@@ -219,7 +223,7 @@ final class LocalIndexes {
     }
     long stable = shared.stable();
     List.copyOf(dropped.keySet()).stream()
-        .filter(name -> dropped.get(name) <= stable)
+        .filter(name -> !isAfter(dropped.get(name), stable))
         .forEach(this::delete);
     for (LocalIndex index : open.values()) {
       if (index.isHeldBack()) {
@@ -255,7 +259,7 @@ final class LocalIndexes {
     for (String name : shared.files().listed()) {
       try {
         Doc note = shared.files().note(name);
-        if (!note.isEmpty() && Watermarks.in(note).newest() > timestamp) {
+        if (!note.isEmpty() && isAfter(Watermarks.in(note).newest(), timestamp)) {
           delete(name);
         }
       } catch (IOException unreadable) {
@@ -291,15 +295,14 @@ final class LocalIndexes {
           }
         });
     // the entry of the newest catalog may be about to be published
-    long now =
-        Math.max(shared.store().published().timestamp(), shared.catalogs().newest().version());
+    long now = later(shared.store().published().timestamp(), shared.catalogs().newest().version());
     names.forEach(name -> dropped.putIfAbsent(name, now));
   }
 
   /** Of earlier versions, only the newest that answers is needed, and only until this one does. */
   private void retireBefore(LocalIndex index) {
     SearchIndexHandle handle = index.handle();
-    if (handle.index().since() > shared.stable()) {
+    if (isAfter(handle.index().since(), shared.stable())) {
       return;
     }
     for (LocalIndex earlier :

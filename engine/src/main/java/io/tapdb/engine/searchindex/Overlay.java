@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+import static io.tapdb.document.TimestampOrder.later;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -97,8 +102,8 @@ final class Overlay {
       throws IOException {
     State from = retained();
     if (from != null) {
-      long same = Math.min(from.watermarks().complete(), snapshot.timestamp());
-      if (handle.totals().changed() <= same) {
+      long same = earlier(from.watermarks().complete(), snapshot.timestamp());
+      if (!isAfter(handle.totals().changed(), same)) {
         checkCovers(from, List.of(), snapshot.timestamp());
         return from.searchable();
       }
@@ -153,8 +158,8 @@ final class Overlay {
           ChangeRows.read(
               handle.shared().store(),
               handle.index().table(),
-              Math.min(watermarks.complete(), at),
-              Math.max(watermarks.newest(), at),
+              earlier(watermarks.complete(), at),
+              later(watermarks.newest(), at),
               Integer.MAX_VALUE);
     } catch (DamagedDataException unreadable) {
       // a check must not fail a query that does not need these rows
@@ -187,16 +192,16 @@ final class Overlay {
 
   private List<Long> differing(Watermarks watermarks, long at, boolean bounded) {
     // also the records that the files have in a later version than the snapshot
-    long upTo = Math.max(watermarks.newest(), at);
+    long upTo = later(watermarks.newest(), at);
     int enough = bounded ? settings.overlayRecords() : settings.mostRecords();
-    ChangeRows changes = handle.changes(Math.min(watermarks.complete(), at), upTo, enough);
+    ChangeRows changes = handle.changes(earlier(watermarks.complete(), at), upTo, enough);
     if (changes != null && changes.upTo() == upTo) {
       return changes.records();
     }
     if (bounded) {
       return null;
     }
-    throw changes == null || at < watermarks.complete()
+    throw changes == null || isBefore(at, watermarks.complete())
         ? new TapdbException(
             ErrorCode.SNAPSHOT_TOO_OLD, handle + " can no longer be read as of this snapshot")
         : tooMany();
@@ -223,7 +228,8 @@ final class Overlay {
   private synchronized boolean share(State from, Searchable made, long at) {
     long more = made.heapBytes() - (from == null ? 0 : from.searchable().heapBytes());
     boolean isNewer =
-        Objects.equals(newest, from) && (from == null || at >= from.watermarks().complete());
+        Objects.equals(newest, from)
+            && (from == null || !isBefore(at, from.watermarks().complete()));
     if (closed || !isNewer || sharedBytes.get() + more > settings.heapBytes()) {
       return false;
     }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+import static io.tapdb.document.TimestampOrder.isBefore;
+
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
@@ -40,19 +44,19 @@ final class RowBacklog {
         needs.stream()
             .filter(need -> !need.failed())
             .mapToLong(Need::durable)
-            .reduce(upTo, Math::min);
-    if (countedUpTo < end) {
+            .reduce(upTo, TimestampOrder::earlier);
+    if (isBefore(countedUpTo, end)) {
       count(index, end);
     }
     SearchSettings settings = index.shared().settings();
     boolean areOfUse =
-        needs.stream().anyMatch(need -> need.failed() && (need.durable() > 0 || need.queryable()));
+        needs.stream().anyMatch(need -> need.failed() && (need.durable() != 0 || need.queryable()));
     long kept =
         areOfUse ? Math.max(settings.mostRecords(), index.totals().records()) : settings.trimRows();
     if (counted < kept) {
       return 0;
     }
-    long trimmable = Math.min(mark, end);
+    long trimmable = earlier(mark, end);
     mark = countedUpTo;
     counted = 0;
     return trimmable;

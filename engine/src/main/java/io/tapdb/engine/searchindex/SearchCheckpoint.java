@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import io.tapdb.engine.store.Checkpoint;
 import io.tapdb.oplog.OpTime;
 import java.io.IOException;
@@ -56,7 +58,7 @@ public final class SearchCheckpoint implements Checkpoint {
     }
     commits.add(commit);
     // after a restart, the files know of more that is stable than the store does
-    if (Watermarks.in(commit.note()).newest() > shared.stable()) {
+    if (isAfter(Watermarks.in(commit.note()).newest(), shared.stable())) {
       return;
     }
     Map<String, Pinned> named = new TreeMap<>();

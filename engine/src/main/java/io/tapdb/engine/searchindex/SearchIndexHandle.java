@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.SearchIndexEntry;
@@ -84,7 +87,7 @@ record SearchIndexHandle(
 
   /** See {@link ChangeRows#read}. */
   ChangeRows changes(long after, long upTo, int enough) {
-    return after >= upTo || totals().changed() <= after
+    return !isBefore(after, upTo) || !isAfter(totals().changed(), after)
         ? new ChangeRows(List.of(), 0, upTo)
         : ChangeRows.read(shared.store(), index.table(), after, upTo, enough);
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.store.VersionStore;
 
@@ -17,6 +19,6 @@ record Shared(
   /** The newest timestamp that can be read, and never be rolled back. */
   long stable() {
     long published = store.published().timestamp();
-    return Math.min(store.maintenance().stable().timestamp(), published);
+    return earlier(store.maintenance().stable().timestamp(), published);
   }
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.searchindex;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.SearchIndexEntry;
@@ -21,7 +24,7 @@ record Watermarks(long complete, long newest, long filled) {
       new Invariant("a search index is never complete beyond its newest version");
 
   Watermarks {
-    if (Invariant.THOROUGH && complete > newest) {
+    if (Invariant.THOROUGH && isAfter(complete, newest)) {
       throw ORDERED.violated("complete %d, newest %d", complete, newest);
     }
   }
@@ -33,7 +36,9 @@ record Watermarks(long complete, long newest, long filled) {
 
   /** Whether any of the three is lower than its counterpart. */
   boolean isBelow(Watermarks other) {
-    return complete < other.complete || newest < other.newest || filled < other.filled;
+    return isBefore(complete, other.complete)
+        || isBefore(newest, other.newest)
+        || filled < other.filled;
   }
 
   boolean isBuilt() {

@@ -16,7 +16,7 @@ public abstract class SpillStoreContract {
   };
 
   /** A realistic timestamp. */
-  private static final long BEGIN = 1_700_000_000L << 32;
+  private static final long BEGIN = 2_200_000_000L << 32;
 
   protected abstract SpillStore open() throws IOException;
 

@@ -42,7 +42,7 @@ class CommitLaneTest {
           .isEqualTo(logged.get(i - 1).opTime().timestamp() + 1);
     }
     assertThat(end.at).isEqualTo(logged.getLast().opTime()).isEqualTo(scene.store.published());
-    assertThat(end.at.seconds()).isEqualTo(1_700_000_000L);
+    assertThat(end.at.seconds()).isEqualTo(2_200_000_000L);
     assertThat(end.at.term()).isEqualTo(3);
     assertThat(scene.appended).as("told once for the whole plan").isEqualTo(told + 1);
     assertThat(scene.documents())
@@ -415,6 +415,6 @@ class CommitLaneTest {
     assertThat(second.timestamp()).isEqualTo(first.timestamp() + 1);
     scene.millis += 120_000;
     scene.lane.lead(4);
-    assertThat(scene.insert("{_id: 3, k: 3}").at).isEqualTo(OpTime.of(1_700_000_060L, 1, 4));
+    assertThat(scene.insert("{_id: 3, k: 3}").at).isEqualTo(OpTime.of(2_200_000_060L, 1, 4));
   }
 }

@@ -73,7 +73,7 @@ final class LaneScene {
   final VersionStore store;
   final CatalogHistory catalogs;
   final CommitLane lane;
-  long millis = 1_700_000_000_000L;
+  long millis = 2_200_000_000_000L;
   int appended;
 
   /** Plans of more bytes than this get {@link #refusal}. */

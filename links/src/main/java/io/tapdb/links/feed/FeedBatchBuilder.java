@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.feed;
 
+import static io.tapdb.document.TimestampOrder.later;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -123,7 +125,7 @@ final class FeedBatchBuilder {
         || request.subject() instanceof FeedSubject.Databases) {
       return latest.timestamp();
     }
-    return Math.max(followed.version(), latest.snapshot().totals(followed.recordTable()).changed());
+    return later(followed.version(), latest.snapshot().totals(followed.recordTable()).changed());
   }
 
   /** Sets the position of a reader that begins at the commit point. */

@@ -124,12 +124,12 @@ class CloneTest {
     assertThat(listed("copy", "{listCollections: 1}")).doesNotContain("validator");
   }
 
-  /** The clock shows 2025-06-15T15:06:40Z. */
+  /** The clock shows 2042-06-15T15:06:40Z. */
   @ParameterizedTest
   @CsvSource({
-    "Asia/Shanghai, 2025-06-14T16:00:00Z",
-    "America/New_York, 2025-06-15T04:00:00Z",
-    "Pacific/Auckland, 2025-06-15T12:00:00Z"
+    "Asia/Shanghai, 2042-06-14T16:00:00Z",
+    "America/New_York, 2042-06-15T04:00:00Z",
+    "Pacific/Auckland, 2042-06-15T12:00:00Z"
   })
   void todayBeginsInTheZoneOfTheServerOrOfTheRequest(String zone, Instant start) {
     for (int offset = -1; offset <= 0; offset++) {

@@ -115,7 +115,7 @@ class NamedReaderTest {
 
     assertThat(next(open("NEW"), 9)).containsExactly("3");
     node.fails(
-        260, "{ackReader: 'c', name: 'NEW', resumeToken: {_data: '7FFFFFFF000000010000000001'}}");
+        260, "{ackReader: 'c', name: 'NEW', resumeToken: {_data: 'FFFFFFFE000000010000000001'}}");
   }
 
   @Test

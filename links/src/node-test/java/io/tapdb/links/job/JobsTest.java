@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Jobs on one node, whose clock begins at 2025-06-15T15:06:40Z. */
+/** Jobs on one node, whose clock begins at 2042-06-15T15:06:40Z. */
 class JobsTest {
   private static final String RUN =
       "run: {cloneCollection: 'copy.c', from: 'test.c', upsert: true, query: {at: {$gte: '$$TODAY'}}}";
@@ -88,15 +88,15 @@ class JobsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Asia/Shanghai, 2025-06-16T14:30:00Z, 2025-06-15T16:00:00Z",
-    "America/New_York, 2025-06-16T02:30:00Z, 2025-06-15T04:00:00Z"
+    "Asia/Shanghai, 2042-06-16T14:30:00Z, 2042-06-15T16:00:00Z",
+    "America/New_York, 2042-06-16T02:30:00Z, 2042-06-15T04:00:00Z"
   })
   void copiesTheDayEveryEveningByTheClockOfTheServer(
       String zone, Instant evening, Instant midnight) {
     node.process().zone(ZoneId.of(zone));
     add(1, midnight.minusMillis(1));
     add(2, midnight);
-    schedule("at: '22:30', from: ISODate('2019-01-01'), until: ISODate('2030-12-31'), " + RUN);
+    schedule("at: '22:30', from: ISODate('2019-01-01'), until: ISODate('2047-12-31'), " + RUN);
     assertThat(job("nextRun")).contains(evening.toString());
 
     moveTo(evening.minusSeconds(5));
@@ -114,10 +114,10 @@ class JobsTest {
       quoteCharacter = '"',
       textBlock =
           """
-          UTC              | timezone: 'Asia/Seoul',  | 2026-03-05T00:00:00+09:00 | 2026-03-05T02:00:00Z
-          Asia/Seoul       | ""                       | 2026-03-05T00:00:00+09:00 | 2026-03-05T02:00:00Z
-          America/New_York | ""                       | 2026-03-05T23:00:00-05:00 | 2026-03-05T16:00:00Z
-          America/New_York | ""                       | 2026-03-05T00:00:00Z      | 2026-03-05T16:00:00Z
+          UTC              | timezone: 'Asia/Seoul',  | 2043-03-05T00:00:00+09:00 | 2043-03-05T02:00:00Z
+          Asia/Seoul       | ""                       | 2043-03-05T00:00:00+09:00 | 2043-03-05T02:00:00Z
+          America/New_York | ""                       | 2043-03-05T23:00:00-05:00 | 2043-03-05T16:00:00Z
+          America/New_York | ""                       | 2043-03-05T00:00:00Z      | 2043-03-05T16:00:00Z
           """)
   void aTimeStandsForItsDayInTheZoneOfTheJob(String server, String zone, String day, Instant run) {
     node.process().zone(ZoneId.of(server));
@@ -126,7 +126,7 @@ class JobsTest {
     schedule("at: '11:00', " + zone + " from: " + date + ", until: " + date + ", " + RUN);
 
     assertThat(job("nextRun")).contains(run.toString());
-    assertThat(job("until")).contains("2026-03-05T00:00:00Z");
+    assertThat(job("until")).contains("2043-03-05T00:00:00Z");
   }
 
   @Test
@@ -140,7 +140,7 @@ class JobsTest {
 
   @Test
   void aStoredTimeKeepsItsDayUntilItIsChanged() {
-    String stored = "from: {$date: '2026-03-04T15:00:00Z'}";
+    String stored = "from: {$date: '2043-03-04T15:00:00Z'}";
     schedule("at: '11:00', timezone: 'Asia/Seoul', " + RUN);
     Doc old =
         Json.parse(
@@ -150,30 +150,30 @@ class JobsTest {
 
     node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {at: '12:00'}}}]}");
     node.threads().advance(1000);
-    assertThat(job("nextRun")).contains("2026-03-04T03:00:00Z");
+    assertThat(job("nextRun")).contains("2043-03-04T03:00:00Z");
 
     String changed = stored.replace("03-04", "03-09");
     node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {" + changed + "}}}]}");
     node.threads().advance(1000);
-    assertThat(job("nextRun")).contains("2026-03-10T03:00:00Z");
+    assertThat(job("nextRun")).contains("2043-03-10T03:00:00Z");
   }
 
   @Test
   void zoneOfTheJobComesBeforeThatOfTheServer() {
     node.process().zone(ZoneId.of("America/New_York"));
-    add(1, Instant.parse("2025-06-14T16:00:00Z"));
+    add(1, Instant.parse("2042-06-14T16:00:00Z"));
     schedule("at: '23:30', timezone: 'Asia/Shanghai', " + RUN);
 
-    moveTo(Instant.parse("2025-06-15T15:30:00Z"));
+    moveTo(Instant.parse("2042-06-15T15:30:00Z"));
 
     assertThat(copied()).isEqualTo("[1]");
   }
 
   @Test
   void runThatWasBrokenOffIsRepeatedWithItsOwnDay() {
-    add(1, Instant.parse("2025-06-14T10:00:00Z"));
+    add(1, Instant.parse("2042-06-14T10:00:00Z"));
 
-    schedule("at: '23:59', lastRun: {begun: {$date: '2025-06-14T23:59:00Z'}}, " + RUN);
+    schedule("at: '23:59', lastRun: {begun: {$date: '2042-06-14T23:59:00Z'}}, " + RUN);
     node.threads().advance(1000);
 
     assertThat(copied()).isEqualTo("[1]");
@@ -195,13 +195,13 @@ class JobsTest {
     add(1, node.clock().instant());
     schedule("at: '22:30', " + RUN);
 
-    moveTo(Instant.parse("2025-06-16T00:10:00Z"));
+    moveTo(Instant.parse("2042-06-16T00:10:00Z"));
     assertThat(job("lastRun.errmsg")).contains("missed");
     assertThat(copied()).isEqualTo("[]");
 
     node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {at: '6:00'}}}]}");
     node.threads().advance(1000);
-    assertThat(job("nextRun")).contains("2025-06-16T06:00:00Z");
+    assertThat(job("nextRun")).contains("2042-06-16T06:00:00Z");
     node.ok("config", "{update: 'jobs', updates: [{q: {}, u: {$set: {enabled: false}}}]}");
     node.threads().advance(1000);
     assertThat(job("nextRun")).isEqualTo("missing");
@@ -268,7 +268,7 @@ class JobsTest {
     }
     node.threads().advance(1000);
 
-    moveTo(Instant.parse("2025-06-15T15:07:00Z"));
+    moveTo(Instant.parse("2042-06-15T15:07:00Z"));
 
     Doc succeeded = node.ok("config", "{count: 'jobs', query: {'lastRun.ok': 1}}");
     assertThat(succeeded.get("n").int32()).isEqualTo(40);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.changestream;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -57,7 +59,7 @@ record DocumentLookup(
   /** The document after an update: the newest, or exactly that of the update. */
   private Value after(Change change, Doc image, Operation operation) {
     if (request.fullDocument() == StreamRequest.FullDocument.NEWEST) {
-      long visible = Math.min(committed.getAsLong(), data.engine().published().timestamp());
+      long visible = earlier(committed.getAsLong(), data.engine().published().timestamp());
       return change.lookedUp(visible, () -> newest(change, visible, operation));
     }
     if (image != null) {

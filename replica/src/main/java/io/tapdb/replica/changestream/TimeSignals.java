@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.changestream;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+
 import io.tapdb.replica.sync.Progress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,10 +63,6 @@ public final class TimeSignals {
   /** A secondary can know of a commit point that it has not applied yet. */
   private long appliedAndCommittedTo() {
     return earlier(appliedTo(), progress.committed().opTime().timestamp());
-  }
-
-  private static long earlier(long one, long other) {
-    return Long.compareUnsigned(one, other) < 0 ? one : other;
   }
 
   /** Adds a waiter, and returns what cancels its wait. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.flow;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
@@ -258,7 +260,7 @@ public final class FlowControl {
     lagMillis = leads ? Math.max(0, reading.lagMillis()) : 0;
     long sustained = state.sustainer().timestamp();
     long committed = reading.committed().timestamp();
-    samples.forgetBefore(sustained == 0 ? committed : Math.min(committed, sustained));
+    samples.forgetBefore(sustained == 0 ? committed : earlier(committed, sustained));
     open = state.limit() >= OPEN;
     if (classic || (wasOpen && !open)) {
       double tickets = classic ? state.limit() : 1;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.member;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import io.tapdb.election.config.Member;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.view.CoreView;
@@ -97,7 +99,7 @@ public final class SearchWatch {
     if (gap.failed()) {
       return Cause.FAILURE;
     }
-    return joinedAt != 0 && gap.newSince() > joinedAt ? Cause.FIRST_BUILD : Cause.REBUILD;
+    return joinedAt != 0 && isAfter(gap.newSince(), joinedAt) ? Cause.FIRST_BUILD : Cause.REBUILD;
   }
 
   private SearchFitness.Facts facts(SetView view) {

@@ -33,7 +33,7 @@ class SearchSimulationTest {
   void showingLaterVersionsToAnEarlierSnapshotIsFound() {
     String overlay = "io.tapdb.engine.searchindex.Overlay";
     Mutant faulty =
-        Mutant.of(overlay, "upTo = Math.max(watermarks.newest(), at)", "upTo = at")
+        Mutant.of(overlay, "upTo = later(watermarks.newest(), at)", "upTo = at")
             // the member's own check would stop it first
             .and(overlay, "!Invariant.THOROUGH || from == null", "true");
     PlantedBugsTest.assertFound(1, faulty, Feature.SEARCH, "SearchEqualsScan");

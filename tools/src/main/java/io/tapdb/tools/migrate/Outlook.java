@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
@@ -29,7 +31,7 @@ record Outlook(String loss, Long secondsLeft) {
   static Outlook of(Route route, long position) {
     Side origin = route.origin();
     long oldest = ChangeSource.oldestEntry(origin);
-    if (oldest == 0 || oldest > position) {
+    if (oldest == 0 || isAfter(oldest, position)) {
       return new Outlook(lossAfter(route, position), oldest == 0 ? null : Long.valueOf(0));
     }
     Doc oplog = Side.ifAllowed(() -> origin.run("local", doc("collStats", "oplog.rs")));
@@ -45,7 +47,7 @@ record Outlook(String loss, Long secondsLeft) {
     long end = Waits.millis() + PATIENCE_MILLIS;
     try (Feed feed = route.feed(position)) {
       feed.hurry(now);
-      boolean isRead = position >= now;
+      boolean isRead = !isBefore(position, now);
       while (!isRead && Waits.millis() < end) {
         isRead = feed.poll(100) != null;
       }

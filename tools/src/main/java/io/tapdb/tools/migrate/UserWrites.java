@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate;
 
+import static io.tapdb.document.TimestampOrder.isBefore;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
@@ -77,7 +78,7 @@ record UserWrites(Side side) {
     try (Feed feed = route.feed(time)) {
       feed.hurry(now);
       long seen = time;
-      while (seen < now) {
+      while (isBefore(seen, now)) {
         Batch batch = feed.poll(100);
         if (hasWrites.test(batch)) {
           return true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.data;
 
+import static io.tapdb.document.TimestampOrder.isBefore;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
@@ -42,7 +43,7 @@ final class IdSlices {
     String time = pair.definition().timeField();
     Nameless known = nameless.get(pair.definition().key());
     if (known == null
-        || (!known.bounds().isEmpty() && known.carriedAt() < changes.getLast().time())) {
+        || (!known.bounds().isEmpty() && isBefore(known.carriedAt(), changes.getLast().time()))) {
       known = new Nameless(namelessBounds(pair), pair.position());
       nameless.put(pair.definition().key(), known);
       if (!known.bounds().isEmpty()) {

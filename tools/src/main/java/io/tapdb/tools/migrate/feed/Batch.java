@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.feed;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,7 +18,7 @@ public record Batch(List<Change> changes, long end) {
 
   /** Whether it ends within a transaction of the origin. */
   public boolean splitsTransaction() {
-    return !changes.isEmpty() && changes.getLast().time() > end;
+    return !changes.isEmpty() && isAfter(changes.getLast().time(), end);
   }
 
   /** Two smaller ones, cut between transactions if it has several. */

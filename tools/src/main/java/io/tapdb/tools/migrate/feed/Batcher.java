@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.feed;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,9 +35,9 @@ final class Batcher {
 
   /** No more changes up to that timestamp will come. */
   void reach(long time) {
-    if (time > reached) {
+    if (isAfter(time, reached)) {
       reached = time;
-      emit((int) pending.stream().takeWhile(change -> change.time() <= time).count());
+      emit((int) pending.stream().takeWhile(change -> !isAfter(change.time(), time)).count());
     }
   }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.feed;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+import static io.tapdb.document.TimestampOrder.later;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
@@ -125,13 +128,13 @@ public final class Feed implements AutoCloseable {
             doc("level", "majority"));
     try (Cursor cursor = origin.open("local", find)) {
       List<Doc> batch = cursor.next();
-      if (ChangeSource.oldestEntry(origin) > after + 1) {
+      if (isAfter(ChangeSource.oldestEntry(origin), after + 1)) {
         throw lost();
       }
       while (!isClosed) {
         for (Doc entry : batch) {
           long time = number(entry, "ts");
-          if (time > after) {
+          if (isAfter(time, after)) {
             committed.read(entry, each -> Change.of(time, each, scope).forEach(this::add));
           }
         }
@@ -176,7 +179,7 @@ public final class Feed implements AutoCloseable {
         boolean isComplete =
             batch.isEmpty()
                 && !origin.server().isSharded()
-                && (time > after + 1 || time == lastEvent);
+                && (isAfter(time, after + 1) || time == lastEvent);
         long reached = isComplete ? time : time - 1;
         if (origin.server().isSharded()) {
           reached = commits.pass(batch, reached);
@@ -184,7 +187,7 @@ public final class Feed implements AutoCloseable {
           batch.forEach(event -> events.read(event, number(event, "clusterTime")));
         }
         batcher.reach(reached);
-        boolean isAwaited = reached < Math.max(awaited, lastEvent);
+        boolean isAwaited = isBefore(reached, later(awaited, lastEvent));
         if (batch.isEmpty()
             && (isAwaited || origin.server().isSharded())
             && Waits.millis() - nudged >= (isAwaited ? NUDGE_MILLIS : 1000)) {

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.feed;
 
+import static io.tapdb.document.TimestampOrder.earlier;
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+import static io.tapdb.document.TimestampOrder.later;
 import static io.tapdb.tools.migrate.side.Bsons.at;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 import static io.tapdb.tools.migrate.side.Bsons.part;
 
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.migrate.side.Key;
@@ -90,13 +95,13 @@ final class ShardedCommits {
                     number(each, "clusterTime"),
                     each.has("txnNumber") ? transactionOf(each) : null,
                     each)));
-    if (census != null && shown >= census.time()) {
+    if (census != null && !isBefore(shown, census.time())) {
       release(shownAtCensus, census.open());
       census = null;
     }
     if (isFull()) {
       // far behind the cluster, the newer half has to stand for all that may come
-      release(Math.min(shown, held.get(held.size() / 2).time()), Set.of());
+      release(earlier(shown, held.get(held.size() / 2).time()), Set.of());
     }
     if (isFull() || held.stream().allMatch(each -> each.transaction() == null)) {
       held.forEach(each -> reader.accept(each.body(), each.time()));
@@ -119,19 +124,18 @@ final class ShardedCommits {
     held.stream()
         .filter(each -> each.transaction() != null)
         .forEach(each -> ends.put(each.transaction(), each.time()));
-    open.forEach(each -> ends.put(each, Long.MAX_VALUE));
+    open.forEach(each -> ends.put(each, TimestampOrder.LAST));
     int first = 0;
     long end = 0;
     for (int i = 0; i < held.size(); i++) {
-      end = Math.max(end, ends.getOrDefault(held.get(i).transaction(), held.get(i).time()));
-      if (end <= limit && (i + 1 == held.size() || held.get(i + 1).time() > end)) {
+      end = later(end, ends.getOrDefault(held.get(i).transaction(), held.get(i).time()));
+      if (!isAfter(end, limit) && (i + 1 == held.size() || isAfter(held.get(i + 1).time(), end))) {
         long start = held.get(first).time();
         held.subList(first, i + 1).forEach(each -> reader.accept(each.body(), start));
         first = i + 1;
       }
     }
     held.subList(0, first).clear();
-    released =
-        Math.max(released, held.isEmpty() ? limit : Math.min(limit, held.getFirst().time() - 1));
+    released = later(released, held.isEmpty() ? limit : earlier(limit, held.getFirst().time() - 1));
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.move;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.definitions.CollectionDefinition;
 import io.tapdb.tools.migrate.data.CopyWorkers;
@@ -86,7 +88,7 @@ final class Carried {
   }
 
   boolean isSettled(long position) {
-    return isCopied() && readAt <= position;
+    return isCopied() && !isAfter(readAt, position);
   }
 
   Copy stored() {

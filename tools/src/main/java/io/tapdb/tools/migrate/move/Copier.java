@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.move;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.tools.migrate.data.ChunkRepair;
@@ -70,7 +72,7 @@ record Copier(Route route, Lease lease, CopyWorkers workers, Quarantine quaranti
   private List<BooleanSupplier> tasks(Carried each, Pair pair) {
     if (each.portions == null) {
       // until then the feed may still show its creation, which makes a copy needless
-      return each.readAt > pair.position() ? List.of() : List.of(() -> divide(each, pair));
+      return isAfter(each.readAt, pair.position()) ? List.of() : List.of(() -> divide(each, pair));
     }
     return each.portions.stream()
         .filter(portion -> portion.rest() != null)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.move;
 
+import static io.tapdb.document.TimestampOrder.isBefore;
+
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.Selection;
 import io.tapdb.tools.migrate.catalog.Logins;
@@ -182,7 +185,10 @@ public final class Mover implements Pace, AutoCloseable {
   private void follow(long waitMillis) {
     long end = Waits.millis() + FOLLOW_MILLIS;
     long known = route.origin().latest();
-    feed.hurry(reconciler.all().stream().mapToLong(each -> each.readAt).reduce(awaited, Math::max));
+    feed.hurry(
+        reconciler.all().stream()
+            .mapToLong(each -> each.readAt)
+            .reduce(awaited, TimestampOrder::later));
     Batch batch = feed.poll(waitMillis);
     while (batch != null) {
       lease.require();
@@ -190,7 +196,9 @@ public final class Mover implements Pace, AutoCloseable {
       changes += batch.changes().size();
       // a backlog comes before the copy, or it would have to wait in the oplog
       batch =
-          batch.end() >= known || (waitMillis > 0 && Waits.millis() >= end) ? null : feed.poll(50);
+          !isBefore(batch.end(), known) || (waitMillis > 0 && Waits.millis() >= end)
+              ? null
+              : feed.poll(50);
     }
   }
 
@@ -281,7 +289,7 @@ public final class Mover implements Pace, AutoCloseable {
     runWithRetries(() -> awaited = route.origin().now());
     do {
       step();
-    } while (writer.position() < awaited);
+    } while (isBefore(writer.position(), awaited));
     // only those, since an origin may make new ones all the time
     Set<String> due = new HashSet<>(unready());
     while (!due.isEmpty()) {

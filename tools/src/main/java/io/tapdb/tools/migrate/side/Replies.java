@@ -3,6 +3,7 @@ package io.tapdb.tools.migrate.side;
 
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandSucceededEvent;
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.bson.Doc;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bson.RawBsonDocument;
@@ -21,7 +22,7 @@ final class Replies implements CommandListener {
   public void commandSucceeded(CommandSucceededEvent event) {
     if (event.getResponse() instanceof RawBsonDocument raw) {
       Doc reply = Session.bytes(raw);
-      latest.accumulateAndGet(Bsons.number(reply, "operationTime"), Math::max);
+      latest.accumulateAndGet(Bsons.number(reply, "operationTime"), TimestampOrder::later);
       RESUME_TOKEN.set(Bsons.text(reply, "cursor", "postBatchResumeToken", "_data"));
     }
   }

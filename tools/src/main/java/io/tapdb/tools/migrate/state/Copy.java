@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.state;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.elements;
 import static io.tapdb.tools.migrate.side.Bsons.number;
@@ -66,7 +67,7 @@ public record Copy(
 
   /** Whether the target has the origin's documents exactly as of that position. */
   public boolean isSettled(long position) {
-    return rest != null && rest.isEmpty() && readAt <= position;
+    return rest != null && rest.isEmpty() && !isAfter(readAt, position);
   }
 
   /** The same collection in the move back, where nothing is left to copy. */

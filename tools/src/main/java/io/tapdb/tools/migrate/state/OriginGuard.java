@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.state;
 
+import static io.tapdb.document.TimestampOrder.later;
 import static io.tapdb.tools.migrate.side.Bsons.doc;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
@@ -47,7 +48,7 @@ public record OriginGuard(Side origin, Ledger ledger) {
             "ns",
             doc("$in", List.of(List.of(), move.names())),
             "at",
-            doc("$gte", Value.timestamp(Math.max(1, number(row, "begun")))));
+            doc("$gte", Value.timestamp(later(1, number(row, "begun")))));
     Doc find = doc("find", NOTES.collection(), "filter", later);
     if (!Side.ifAllowed(() -> origin.first(Scope.STATE, find)).isEmpty()) {
       return Optional.of(abandonedAt(origin));

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.tools.migrate.verify;
 
+import static io.tapdb.document.TimestampOrder.isBefore;
 import static io.tapdb.tools.migrate.side.Bsons.number;
 
 import io.tapdb.document.Namespace;
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.tools.definitions.CollectionDefinition;
@@ -59,14 +61,14 @@ public final class Onlooker implements Pace, AutoCloseable {
       feed = route.feed(seen);
     }
     feed.hurry(now);
-    while (seen < now) {
+    while (isBefore(seen, now)) {
       Batch batch = feed.poll(100);
       if (batch != null) {
         batch.changes().forEach(change -> note(change, touched));
         seen = batch.end();
       }
     }
-    while (ledger.orElseThrow().move().position() < seen && isFollowed()) {
+    while (isBefore(ledger.orElseThrow().move().position(), seen) && isFollowed()) {
       Waits.sleep(50);
     }
     Set<String> due = unsettled();
@@ -138,7 +140,7 @@ public final class Onlooker implements Pace, AutoCloseable {
     }
     Map<String, String> copied = new HashMap<>();
     ledger.orElseThrow().copies().stream()
-        .filter(each -> each.isSettled(Long.MAX_VALUE))
+        .filter(each -> each.isSettled(TimestampOrder.LAST))
         .forEach(each -> copied.put(each.key(), each.targetKey()));
     // a collection that somebody else has put into the place of a copy is compared too
     Set<String> ours =
