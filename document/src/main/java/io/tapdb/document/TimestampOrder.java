@@ -4,8 +4,8 @@ package io.tapdb.document;
 import java.util.Comparator;
 
 /**
- * Compares timestamps. They are unsigned: from 19 January 2038 on they are negative as longs, so
- * {@code <} and {@code Math.max} would put them before 0, which stands for none.
+ * The order of timestamps, which are unsigned. From 19 January 2038 on they are negative as longs,
+ * so {@code <} and {@code Math.max} would put them before 0, which stands for none.
  */
 public final class TimestampOrder {
   /** After every other timestamp. */
@@ -20,7 +20,7 @@ public final class TimestampOrder {
   }
 
   public static boolean isBefore(long timestamp, long other) {
-    return isAfter(other, timestamp);
+    return Long.compareUnsigned(timestamp, other) < 0;
   }
 
   public static long later(long timestamp, long other) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.backup;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
 import io.tapdb.backup.client.BackupCheck;
 import io.tapdb.backup.client.BackupDirectory;
 import io.tapdb.backup.client.RestorePlan;
@@ -126,7 +128,8 @@ public final class BackupIsHistory {
       return;
     }
     for (Doc entry : world.book().committedEntries()) {
-      if ((entry.get("ts").int64() <= upTo.timestamp()) != (entry.get("wall").int64() <= millis)) {
+      if (!isAfter(entry.get("ts").int64(), upTo.timestamp())
+          != (entry.get("wall").int64() <= millis)) {
         problems.add(
             "the moment "
                 + Instant.ofEpochMilli(millis)

@@ -13,6 +13,7 @@ import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
 import io.tapdb.sim.report.Violation;
 import io.tapdb.sim.set.SetSimulation;
+import io.tapdb.sim.time.StartDate;
 import io.tapdb.sim.time.Timeline;
 import io.tapdb.sim.time.Trace;
 import java.io.IOException;
@@ -44,7 +45,8 @@ final class FormingWorld {
   FormingWorld(SetSimulation.Settings settings) {
     this.settings = settings;
     this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(settings.seed());
-    this.timeline = new Timeline(random, trace);
+    this.timeline =
+        new Timeline(random, trace, StartDate.ofSet(settings.seed(), settings.seconds()));
     Coverage coverage = new Coverage();
     this.network = new SimNetwork(timeline, random, coverage, new OneVotePerTerm());
     this.members =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.invariant;
 
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,7 +34,7 @@ public final class DocumentHistory {
 
   private final Map<String, List<LoggedEntry>> transactions = new HashMap<>();
   private final Map<String, Integer> ends = new HashMap<>();
-  private final TreeMap<Long, Integer> sizes = new TreeMap<>();
+  private final TreeMap<Long, Integer> sizes = new TreeMap<>(TimestampOrder.ASCENDING);
   private int size;
 
   /** The name of a document here. */

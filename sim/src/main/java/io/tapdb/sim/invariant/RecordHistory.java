@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.invariant;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.Uuids;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
@@ -27,14 +30,15 @@ import java.util.function.Predicate;
  */
 public final class RecordHistory {
   /** Later than all entries. */
-  public static final long NOW = Long.MAX_VALUE;
+  public static final long NOW = TimestampOrder.LAST;
 
   private final Map<UUID, Records> collections = new LinkedHashMap<>();
 
   /** What became of one record. */
   public static final class Versions {
     /** By timestamp; empty for a deletion. */
-    private final NavigableMap<Long, Optional<Doc>> byTime = new TreeMap<>();
+    private final NavigableMap<Long, Optional<Doc>> byTime =
+        new TreeMap<>(TimestampOrder.ASCENDING);
 
     /** Also those that the same transaction has replaced or deleted, which no state has. */
     private final List<Doc> written = new ArrayList<>();
@@ -66,7 +70,7 @@ public final class RecordHistory {
 
     /** Whether retention had removed it in that state. */
     public boolean hasExpired(long state) {
-      return expired && byTime.lastKey() <= state;
+      return expired && !isAfter(byTime.lastKey(), state);
     }
 
     /** The document as it was inserted. */
@@ -78,10 +82,10 @@ public final class RecordHistory {
   /** What became of one collection. */
   public static final class Records {
     private final NavigableMap<Long, Versions> byId = new TreeMap<>();
-    private final NavigableSet<Long> changes = new TreeSet<>();
+    private final NavigableSet<Long> changes = new TreeSet<>(TimestampOrder.ASCENDING);
 
     /** By timestamp; empty once it is dropped. */
-    private final NavigableMap<Long, String> names = new TreeMap<>();
+    private final NavigableMap<Long, String> names = new TreeMap<>(TimestampOrder.ASCENDING);
 
     /** All records that it ever had, by their ids. */
     public NavigableMap<Long, Versions> all() {

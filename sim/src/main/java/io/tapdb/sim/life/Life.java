@@ -18,7 +18,7 @@ import io.tapdb.sim.set.SetInitiation;
 import io.tapdb.sim.set.SetSimulation;
 import io.tapdb.sim.set.SimSet;
 import io.tapdb.sim.set.World;
-import io.tapdb.sim.time.DriftingClock;
+import io.tapdb.sim.time.StartDate;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +60,9 @@ public final class Life {
     SetSimulation.Settings settings = SetSimulation.Settings.of(plan.seed()).withListener(log);
     this.world =
         new World(
-            has(Feature.AUTH) ? settings.withAuth() : settings, World.random(random.nextLong()));
+            has(Feature.AUTH) ? settings.withAuth() : settings,
+            World.random(random.nextLong()),
+            StartDate.ofLife(plan.seed()));
     sets.add(world.addSet(topology.plan(1), parameters()));
     if (has(Feature.STANDBY)) {
       sets.add(world.addSet(topology.standby().plan(0), LinkRun.ofReplica(sets.getFirst().hosts)));
@@ -179,7 +181,7 @@ public final class Life {
             plan.seed(),
             topology,
             plan,
-            (deployment.wallMillis() - DriftingClock.START_MILLIS) / DAY_MILLIS,
+            (deployment.wallMillis() - world.timeline.startDate()) / DAY_MILLIS,
             deployment.millis() / 1000,
             world.timeline.steps(),
             deployment.pairs().reached(),

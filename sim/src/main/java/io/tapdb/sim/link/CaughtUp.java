@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.link;
 
+import static io.tapdb.document.TimestampOrder.isBefore;
+
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -40,7 +42,7 @@ record CaughtUp(LinkedSet target, LinkedSet other) {
     return row.state() == LinkState.ENABLED
         && !row.position().isCopying()
         && !changes.isEmpty()
-        && row.position().at().timestamp() >= changes.last();
+        && !isBefore(row.position().at().timestamp(), changes.last());
   }
 
   /** How the replicated database differs between the primaries. */

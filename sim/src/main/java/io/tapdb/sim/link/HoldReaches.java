@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.link;
 
+import static io.tapdb.document.TimestampOrder.isAfter;
+import static io.tapdb.document.TimestampOrder.isBefore;
+
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.Engine;
@@ -74,7 +77,7 @@ public final class HoldReaches implements Invariant, MessageObserver {
         && command.firstName().equals(FeedRequest.COMMAND)) {
       FeedReader reader = FeedRequest.parse(command).reader();
       long committed = target.links().furthestOf(reader.name());
-      if (committed != 0 && reader.held().timestamp() > committed) {
+      if (committed != 0 && isAfter(reader.held().timestamp(), committed)) {
         problems.add(
             "m"
                 + asker
@@ -136,8 +139,8 @@ public final class HoldReaches implements Invariant, MessageObserver {
         (reader, since) -> {
           long needed = target.links().positionOf(reader);
           if (world.timeline().millis() - since > LEARNING_MILLIS
-              && watch.first.timestamp() <= needed
-              && needed < dropped.timestamp()) {
+              && !isAfter(watch.first.timestamp(), needed)
+              && isBefore(needed, dropped.timestamp())) {
             problems.add(member + " has dropped " + dropped + ", which " + reader + " needs");
           }
         });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.link;
 
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.sim.invariant.Invariant;
@@ -44,7 +45,7 @@ public final class TasksInSequence implements Invariant {
     }
     if (mark.set().has("ts")) {
       positions.put(mark.link(), mark.set().get("ts").int64());
-      furthest.merge(mark.link(), mark.set().get("ts").int64(), Math::max);
+      furthest.merge(mark.link(), mark.set().get("ts").int64(), TimestampOrder::later);
     }
     if (mark.set().has("task")) {
       long task = mark.set().get("task").int64();
@@ -69,8 +70,7 @@ public final class TasksInSequence implements Invariant {
     return positions.entrySet().stream()
         .filter(link -> reader.endsWith(link.getKey()))
         .mapToLong(Map.Entry::getValue)
-        .max()
-        .orElse(0);
+        .reduce(0, TimestampOrder::later);
   }
 
   @Override

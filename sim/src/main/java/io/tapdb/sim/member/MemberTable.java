@@ -4,7 +4,6 @@ package io.tapdb.sim.member;
 import io.tapdb.election.view.CoreView;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.oplog.Oplog;
-import io.tapdb.sim.time.DriftingClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,12 +30,14 @@ public final class MemberTable {
 
   private final Consumer<String> lines;
   private final List<SimMember> members;
+  private final long startDate;
   private List<String> shown = List.of();
   private int columns;
   private int rowsUnderTitle;
 
   /** A table whose rows go to that listener as they are made. */
-  public MemberTable(List<SimMember> members, Consumer<String> lines) {
+  public MemberTable(List<SimMember> members, long startDate, Consumer<String> lines) {
+    this.startDate = startDate;
     this.members = members;
     this.lines = lines;
   }
@@ -69,7 +70,7 @@ public final class MemberTable {
     lines.accept(String.format(Locale.ROOT, "%6s%s", first, rest).stripTrailing());
   }
 
-  private static String cell(SimMember member) {
+  private String cell(SimMember member) {
     if (!member.isRunning()) {
       return "-";
     }
@@ -107,7 +108,7 @@ public final class MemberTable {
     };
   }
 
-  private static String relative(OpTime point, OpTime last) {
+  private String relative(OpTime point, OpTime last) {
     if (point.equals(last)) {
       return "=";
     }
@@ -118,12 +119,12 @@ public final class MemberTable {
     return sameSecond ? ":" + increment(point) : full(point);
   }
 
-  private static String full(OpTime point) {
+  private String full(OpTime point) {
     return seconds(point) + ":" + increment(point);
   }
 
-  private static long seconds(OpTime point) {
-    return (point.timestamp() >>> Integer.SIZE) - DriftingClock.START_MILLIS / 1000;
+  private long seconds(OpTime point) {
+    return (point.timestamp() >>> Integer.SIZE) - startDate / 1000;
   }
 
   private static long increment(OpTime point) {

@@ -55,7 +55,7 @@ public final class SimNode {
 
   /** A table of what happens to the node. */
   public MemberTable table(Consumer<String> lines) {
-    return new MemberTable(List.of(host), lines);
+    return new MemberTable(List.of(host), timeline.startDate(), lines);
   }
 
   /**

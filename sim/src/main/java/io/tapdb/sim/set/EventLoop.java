@@ -33,7 +33,8 @@ public final class EventLoop {
     this.replayOptions = replayOptions;
     this.maxEvents = maxEvents;
     Consumer<String> rows = world.settings.table();
-    this.table = rows == null ? null : new MemberTable(world.hosts(), rows);
+    this.table =
+        rows == null ? null : new MemberTable(world.hosts(), world.timeline.startDate(), rows);
   }
 
   /** Lets that much virtual time pass. */

@@ -13,6 +13,7 @@ import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.net.SimNetwork;
 import io.tapdb.sim.report.Coverage;
+import io.tapdb.sim.time.StartDate;
 import io.tapdb.sim.time.Timeline;
 import io.tapdb.sim.time.Trace;
 import java.util.ArrayList;
@@ -54,10 +55,10 @@ public final class World {
   private BiConsumer<SimMember, NodeLog.Event> logReaders = (member, event) -> {};
 
   /** A world without sets. */
-  public World(SetSimulation.Settings settings, RandomGenerator random) {
+  public World(SetSimulation.Settings settings, RandomGenerator random, long startDate) {
     this.settings = settings;
     this.random = random;
-    this.timeline = new Timeline(random(random.nextLong()), trace);
+    this.timeline = new Timeline(random(random.nextLong()), trace, startDate);
     this.nodes = random(random.nextLong());
     this.network = new SimNetwork(timeline, random(random.nextLong()), coverage, votes);
     if (settings.auth()) {
@@ -73,7 +74,7 @@ public final class World {
     boolean hasDamage = settings.has(SetSimulation.Feature.DAMAGE);
     SetPlan drawn = SetPlan.draw(random, settings.members());
     SetPlan plan = hasDamage ? drawn.forDamage(settings.seed()) : drawn;
-    World world = new World(settings, random);
+    World world = new World(settings, random, StartDate.ofSet(settings.seed(), settings.seconds()));
     boolean hasLinks = settings.has(SetSimulation.Feature.LINKS);
     Map<String, String> others = hasDamage ? Map.of("maxHealingsPerDay", "1000") : Map.of();
     world.addSet(plan, hasLinks ? LinkRun.OF_ORIGIN : others);

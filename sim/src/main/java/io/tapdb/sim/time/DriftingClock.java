@@ -8,9 +8,6 @@ import io.tapdb.replica.port.NodeClock;
  * back. Only {@link #nanos} never goes back.
  */
 public final class DriftingClock implements NodeClock {
-  /** What every clock shows at the start of a run. */
-  public static final long START_MILLIS = 1_750_000_000_000L;
-
   private final Timeline timeline;
   private double rate = 1;
   private long rateSinceMicros;
@@ -60,7 +57,7 @@ public final class DriftingClock implements NodeClock {
 
   @Override
   public long millis() {
-    return START_MILLIS
+    return timeline.startDate()
         + timeline.skippedMillis()
         + wallOffsetMillis
         + (long) (localMicros() / 1000);

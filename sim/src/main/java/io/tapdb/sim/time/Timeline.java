@@ -22,6 +22,7 @@ public final class Timeline {
 
   private final RandomGenerator random;
   private final Trace trace;
+  private final long startDate;
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(
           Comparator.comparingLong(Event::due)
@@ -34,10 +35,21 @@ public final class Timeline {
   private ProcessRun last;
   private ProcessRun running;
 
-  /** An empty queue, at time zero. */
+  /** An empty queue, at time zero and at the {@linkplain StartDate#FIXED fixed date}. */
   public Timeline(RandomGenerator random, Trace trace) {
+    this(random, trace, StartDate.FIXED);
+  }
+
+  /** The same at that date. */
+  public Timeline(RandomGenerator random, Trace trace, long startDate) {
     this.random = random;
     this.trace = trace;
+    this.startDate = startDate;
+  }
+
+  /** What the wall clocks show at time zero, in milliseconds since 1970. */
+  public long startDate() {
+    return startDate;
   }
 
   /** Microseconds since the start. */

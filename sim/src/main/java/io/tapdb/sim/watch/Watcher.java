@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.watch;
 
+import static io.tapdb.document.TimestampOrder.later;
+
+import io.tapdb.document.TimestampOrder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.sim.member.SimMember;
@@ -194,7 +197,7 @@ public final class Watcher {
     // a member that has healed may have kept a longer oplog than its source had images for
     long copied = member.store().copiedAt().timestamp();
     long imagesFrom =
-        member.isRunning() ? Math.max(member.log().first().timestamp(), copied) : Long.MAX_VALUE;
+        member.isRunning() ? later(member.log().first().timestamp(), copied) : TimestampOrder.LAST;
     book.shown(
         new StreamIsHistory.Batch(
             this + " on " + member, scope, place, openedAt, shown, next, imagesFrom));

@@ -186,7 +186,7 @@ class CloneBetweenSetsTest {
     assertThat(sets.awaitEqual("db1", "mt")).hasSize(DOCUMENTS);
     sets.advance(5000);
     assertThat(b.primary().documents("config", "jobs").getFirst())
-        .contains("\"ok\": 1", "2025-06-16T15:07:30Z");
+        .contains("\"ok\": 1", "2042-06-16T15:07:30Z");
   }
 
   /** One exchange of a restore of db1.one, which waits for no other member. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.sync.Progress;
+import io.tapdb.sim.time.StartDate;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -74,7 +75,8 @@ class ReplicationTest {
   void aSetBeginsWithAnEntryOfTermZero() {
     try (TestSet set = TestSet.of(1).initiate()) {
       TestMember primary = set.primary();
-      assertThat(primary.entries().getFirst()).startsWith("(1750000000:1, t0) ");
+      assertThat(primary.entries().getFirst())
+          .startsWith("(" + StartDate.FIXED / 1000 + ":1, t0) ");
       assertThat(primary.committed().term()).isEqualTo(1);
     }
   }

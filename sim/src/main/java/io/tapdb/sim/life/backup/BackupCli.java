@@ -190,9 +190,9 @@ public final class BackupCli {
   long lastGapEnd() {
     return disk.list(BackupDisk.LOG_DIRECTORY).keySet().stream()
         .filter(name -> name.contains("-first"))
-        .mapToLong(BackupCli::startOf)
-        .max()
-        .orElse(0);
+        .map(BackupCli::startOf)
+        .max(Long::compareUnsigned)
+        .orElse(0L);
   }
 
   private static long startOf(String oplogFile) {

@@ -204,7 +204,8 @@ public final class BackupWorkload implements Workload {
 
     @Override
     public void completed(Backup backup) {
-      if (source == Source.PRIMARY && backup.timestamp() < acknowledgedBefore) {
+      if (source == Source.PRIMARY
+          && Long.compareUnsigned(backup.timestamp(), acknowledgedBefore) < 0) {
         throw deployment.broken(
             Guarantee.RESTORES,
             "%s lacks a write that a majority had acknowledged before it began",

@@ -51,8 +51,9 @@ final class Follower implements BackupCli.Output {
     BooleanSupplier isStored =
         () -> {
           supervise();
-          return storedTimestamp >= timestamp
-              && cli.list().stream().anyMatch(each -> each.timestamp() >= continuousFrom);
+          return Long.compareUnsigned(storedTimestamp, timestamp) >= 0
+              && cli.list().stream()
+                  .anyMatch(each -> Long.compareUnsigned(each.timestamp(), continuousFrom) >= 0);
         };
     if (!deployment.poll(CATCH_UP_MILLIS, isStored)) {
       throw deployment.broken(
@@ -66,7 +67,9 @@ final class Follower implements BackupCli.Output {
   void checkContinuity(List<Span> spans) {
     for (Span span : spans) {
       long start = span.backup().timestamp();
-      if (continuousFrom <= start && start <= storedTimestamp && span.endMillis() < storedMillis) {
+      if (Long.compareUnsigned(continuousFrom, start) <= 0
+          && Long.compareUnsigned(start, storedTimestamp) <= 0
+          && span.endMillis() < storedMillis) {
         throw deployment.broken(
             Guarantee.RESTORES,
             "the follower reports the oplog as stored up to %s, but after %s it ends at %s",

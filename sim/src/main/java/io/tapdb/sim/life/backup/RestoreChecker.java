@@ -95,7 +95,7 @@ final class RestoreChecker {
   void restoreNewest(long timestamp) {
     try {
       Restored restored = cli.restoreNewest(ArticleWriter.NAMESPACE);
-      if (restored.timestamp() < timestamp) {
+      if (Long.compareUnsigned(restored.timestamp(), timestamp) < 0) {
         throw deployment.broken(
             Guarantee.RESTORES, "the newest moment lacks entries that the follower has stored");
       }

@@ -60,7 +60,7 @@ final class RetentionChecker {
       throw deployment.broken(Guarantee.RETENTION, "pruning has left the files %s", unreferenced);
     }
     Backup oldest = backups.getFirst();
-    if (starts.size() > 1 && starts.get(1) < oldest.timestamp()) {
+    if (starts.size() > 1 && Long.compareUnsigned(starts.get(1), oldest.timestamp()) < 0) {
       throw deployment.broken(
           Guarantee.RETENTION, "pruning has left oplog files that end before %s", oldest);
     }

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 final class WriteHistory {
   private static final long NEVER = Long.MAX_VALUE;
 
+  /** Timestamps are unsigned. */
+  private static final long LAST_TIMESTAMP = -1;
+
   private final List<Write> writes = new ArrayList<>();
   private long acknowledgedTimestamp;
 
@@ -30,7 +33,7 @@ final class WriteHistory {
     final long sentMillis;
     long acknowledgedMillis = NEVER;
     long minTimestamp;
-    long maxTimestamp = NEVER;
+    long maxTimestamp = LAST_TIMESTAMP;
     String primary = "";
 
     Write(Map<Integer, String> texts, long sentMillis, long minTimestamp) {
@@ -66,7 +69,7 @@ final class WriteHistory {
     }
     writes.getLast().minTimestamp = acknowledgedTimestamp;
     writes.subList(version + 1, writes.size() - 1).stream()
-        .filter(write -> write.maxTimestamp == NEVER)
+        .filter(write -> write.maxTimestamp == LAST_TIMESTAMP)
         .forEach(write -> write.texts.remove(id));
   }
 
@@ -87,7 +90,8 @@ final class WriteHistory {
   boolean mayFailOverAfter(long timestamp) {
     String previous = "";
     for (Write write : writes) {
-      if (write.maxTimestamp > timestamp && write.maxTimestamp != NEVER) {
+      if (Long.compareUnsigned(write.maxTimestamp, timestamp) > 0
+          && write.maxTimestamp != LAST_TIMESTAMP) {
         return !write.primary.equals(previous);
       }
       previous = write.primary;
@@ -98,7 +102,9 @@ final class WriteHistory {
   /** Why the rows are not the state as of an oplog entry, if they are not. */
   Optional<String> differenceAtTimestamp(Map<Integer, Row> rows, long timestamp) {
     return difference(
-        rows, write -> write.maxTimestamp <= timestamp, write -> write.minTimestamp <= timestamp);
+        rows,
+        write -> Long.compareUnsigned(write.maxTimestamp, timestamp) <= 0,
+        write -> Long.compareUnsigned(write.minTimestamp, timestamp) <= 0);
   }
 
   /** Why the rows are not a state between two dates, both inclusive, if they are not. */

@@ -175,7 +175,9 @@ final class ChangeStreamWorkload extends CollectionWorkload {
               done,
               reply -> {
                 if (reply.batch().stream()
-                    .anyMatch(entry -> entry.get("ts").int64() < timeOf(token))) {
+                    .anyMatch(
+                        entry ->
+                            Long.compareUnsigned(entry.get("ts").int64(), timeOf(token)) < 0)) {
                   fail(
                       "the oplog begins at "
                           + reply.batch()

@@ -16,7 +16,7 @@ final class CopyChecker {
   private final OriginHistory history;
   private final CopyKind kind;
   private final Set<Integer> shownRevisions = new TreeSet<>();
-  private final NavigableMap<Long, Integer> revisionsByTime = new TreeMap<>();
+  private final NavigableMap<Long, Integer> revisionsByTime = new TreeMap<>(Long::compareUnsigned);
 
   CopyChecker(OriginHistory history, CopyKind kind) {
     this.history = history;
