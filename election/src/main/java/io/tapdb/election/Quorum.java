@@ -37,6 +37,23 @@ public final class Quorum {
   }
 
   /**
+   * Whether a primary counts a report: only one made in the primary's own term. A member in a later
+   * term may have voted for another candidate before it had the entries that it reports; entries
+   * reported in an earlier term may have been rolled back since.
+   */
+  public static boolean counts(long reportTerm, long leadTerm) {
+    return reportTerm == leadTerm;
+  }
+
+  /**
+   * Whether a report that counts confirms a read. Only the answer to a round that began after the
+   * read does, however recent others are.
+   */
+  public static boolean confirms(long answeredRound, long roundOfRead) {
+    return answeredRound >= roundOfRead;
+  }
+
+  /**
    * The last entry that is durable on enough members.
    *
    * @param durable the durable position of every data-bearing voter, {@link OpTime#NULL} if unknown

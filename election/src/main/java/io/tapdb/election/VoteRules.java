@@ -13,7 +13,8 @@ import java.util.Optional;
  * <p>Three rules make elections safe. A member votes once in a term and makes the vote durable
  * before it answers, so a term has at most one primary. It refuses a candidate whose last entry is
  * older than its own, so a primary has every committed entry. It refuses a candidate with an older
- * configuration, so that any two majorities overlap.
+ * configuration, so that any two majorities overlap. All three rely on its disk, so a member that
+ * has lost it gives no vote until it has finished {@link Relearning}.
  */
 public final class VoteRules {
   private VoteRules() {}
@@ -43,13 +44,18 @@ public final class VoteRules {
     if (!request.setName().equals(config.name())) {
       return "its set '" + request.setName() + "' is not '" + config.name() + "'";
     }
+    if (voter.lastVote().isForgotten()) {
+      return "this member may have lost its disk, and has not learnt enough from the others yet";
+    }
     String log = logRefusal(voter, request.lastWritten());
     if (log != null) {
       return log;
     }
     VoteRecord last = voter.lastVote();
     if (!request.dryRun() && last.term() == request.term()) {
-      return "already voted for member " + last.candidateIndex() + " in term " + last.term();
+      return last.candidateIndex() < 0
+          ? "this member may have voted in term " + last.term() + " before it lost its disk"
+          : "already voted for member " + last.candidateIndex() + " in term " + last.term();
     }
     return indexRefusal(voter, request);
   }

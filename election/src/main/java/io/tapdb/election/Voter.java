@@ -22,6 +22,25 @@ public record Voter(
     VoteRecord lastVote,
     OpTime lastWritten,
     OptionalInt healthyPrimary) {
+  /**
+   * The value of {@code lastWritten}.
+   *
+   * @param floor the newest entry that a healing has given up
+   * @param isCopying whether it has not reached the end that its initial sync's source had
+   */
+  public static OpTime lastWritten(OpTime last, OpTime floor, boolean isCopying) {
+    OpTime newest = floor.isAfter(last) ? floor : last;
+    return isCopying ? OpTime.NULL : newest;
+  }
+
+  /**
+   * Whether a member that votes like one without entries knows that the set is not new, by damage
+   * or by the entry that it has to reach.
+   */
+  public static boolean hasLostLog(boolean isCopying, boolean isDamaged, OpTime floor) {
+    return isCopying && (isDamaged || floor.term() > 0);
+  }
+
   public Voter {
     if (lastVote.term() > term) {
       throw new IllegalStateException(

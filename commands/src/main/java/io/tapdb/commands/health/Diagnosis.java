@@ -64,7 +64,12 @@ final class Diagnosis {
       return List.of();
     }
     Diagnosis diagnosis = new Diagnosis(seen, config.get());
+    Optional<Finding> amnesia = AmnesiaFinding.of(config.get(), seen.view().core());
     diagnosis.primary();
+    if (amnesia.isPresent()) {
+      diagnosis.findings.removeIf(each -> each.problem().equals("noPrimaryYet"));
+      diagnosis.findings.add(amnesia.get());
+    }
     diagnosis.findings.addAll(seen.waiting().path().findings());
     diagnosis.self();
     diagnosis.members();

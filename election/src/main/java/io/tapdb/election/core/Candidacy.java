@@ -135,9 +135,13 @@ final class Candidacy {
         core.lastWritten());
   }
 
-  /** Whether the answer counts: it may be a duplicate or belong to an earlier round. */
+  /**
+   * Whether the answer counts: it may be a duplicate, or belong to an earlier round. After the
+   * deadline, the voter may have lost its disk and counted on the end of this candidacy.
+   */
   boolean answered(int memberId, long ofRound, Answer answer) {
-    boolean counts = ofRound == round && answers.putIfAbsent(memberId, answer) == null;
+    boolean counts =
+        ofRound == round && core.now() <= deadline && answers.putIfAbsent(memberId, answer) == null;
     answeredAt = counts ? core.now() : answeredAt;
     return counts;
   }

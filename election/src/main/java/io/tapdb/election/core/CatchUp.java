@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.election.core;
 
+import io.tapdb.election.CatchUpRules;
 import io.tapdb.election.message.Position;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
@@ -18,9 +19,6 @@ import java.util.Set;
 final class CatchUp {
   /** How long to wait for the positions of members that may be ahead. */
   private static final long HEARING_MILLIS = 300;
-
-  /** The least time that a catch-up without a limit waits for its next entry. */
-  private static final long STALL_MILLIS = 30_000;
 
   private final CoreState core;
   private final ElectionCounters tally;
@@ -55,15 +53,8 @@ final class CatchUp {
     return awaited.isEmpty() ? deadline() : Math.min(deadline(), begun + HEARING_MILLIS);
   }
 
-  /**
-   * Even without a limit, a source that cannot send its entries must not keep the set from writing.
-   * It first gets the time to take over, which would save them. A last resort waits twice as long
-   * with that, and so loses them.
-   */
   private long deadline() {
-    long timeout = core.timeouts().catchUpTimeoutMillis();
-    long takeover = Math.max(STALL_MILLIS, core.timeouts().catchUpTakeoverDelayMillis());
-    return timeout < 0 ? progressedAt + takeover + core.electionTimeout() : begun + timeout;
+    return CatchUpRules.deadline(core.timeouts(), begun, progressedAt);
   }
 
   /** The outcome, or empty while the catch-up continues. */

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.election.core;
 
+import io.tapdb.election.Relearning.Lesson;
+import io.tapdb.election.VoteRecord;
 import io.tapdb.election.Voter;
 import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.config.SetTimeouts;
+import io.tapdb.election.message.Amnesia;
 import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
@@ -48,6 +51,8 @@ final class CoreState {
   private int syncSourceId = -1;
   private long frozenUntil;
   private boolean leaving;
+  private Lesson lesson;
+  private long configuredAt;
 
   CoreState(CoreSettings settings, RandomGenerator random, StartFacts facts) {
     this.settings = settings;
@@ -58,6 +63,9 @@ final class CoreState {
     mayLackAcknowledged = facts.mayLackAcknowledged();
     long term = Math.max(0, Math.max(facts.lastVote().term(), lastWritten().term()));
     election = new TermState(term, facts.lastVote());
+    if (mayLackAcknowledged && facts.lastVote().equals(VoteRecord.NONE)) {
+      election.forgetVotes();
+    }
   }
 
   /** Advances the clock, which never goes back. */
@@ -71,6 +79,7 @@ final class CoreState {
 
   /** Installs a configuration and makes a heartbeat to every member in it due. */
   void install(SetConfig newer, int index) {
+    configuredAt = config == null ? now : configuredAt;
     config = newer;
     selfIndex = index;
     self = index < 0 ? null : newer.members().get(index);
@@ -97,6 +106,10 @@ final class CoreState {
   void fitnessChanged(Event.FitnessChanged changed) {
     diskFullAt = isDiskFull() ? now : diskFullAt;
     fitness = changed;
+  }
+
+  void learnt(Lesson bound) {
+    lesson = bound;
   }
 
   void setSyncSource(int memberId) {
@@ -155,12 +168,36 @@ final class CoreState {
     return mayLackAcknowledged || durabilityFloor().isAfter(lastWritten());
   }
 
+  /** What it has learnt about the promises that it has forgotten; null before that. */
+  Lesson lesson() {
+    return lesson;
+  }
+
+  Amnesia amnesia() {
+    if (election.lastVote().isForgotten()) {
+      return lesson == null ? Amnesia.ASKING : Amnesia.CATCHING_UP;
+    }
+    return mayLackAcknowledged && !isArbiter() ? Amnesia.CATCHING_UP : Amnesia.NONE;
+  }
+
+  /** Whether every candidacy for which an earlier process has voted was over at that time. */
+  boolean isAfterEarlierVotes(long moment) {
+    long longest = Math.max(electionTimeout(), PrimaryDownEvidence.REAL_RUN_MILLIS);
+    return moment - configuredAt > longest;
+  }
+
+  /** The newest entry that it has, or knows that it may have acknowledged. */
+  OpTime votesBy() {
+    OpTime floor = config == null ? OpTime.NULL : durabilityFloor();
+    return Voter.lastWritten(lastWritten(), floor, false);
+  }
+
   /**
    * Whether damage or a durability floor tells that its log has been lost, and the set is not just
    * new.
    */
   boolean hasLostLog() {
-    return mayLackAcknowledged && !isArbiter() && (!canLead() || durabilityFloor().term() > 0);
+    return !isArbiter() && Voter.hasLostLog(mayLackAcknowledged, !canLead(), durabilityFloor());
   }
 
   private OpTime durabilityFloor() {
@@ -313,8 +350,7 @@ final class CoreState {
 
   /** This member as a voter. */
   Voter voter(OptionalInt healthyPrimary) {
-    OpTime newest = durabilityFloor().isAfter(lastWritten()) ? durabilityFloor() : lastWritten();
-    OpTime known = mayLackAcknowledged ? OpTime.NULL : newest;
+    OpTime known = Voter.lastWritten(lastWritten(), durabilityFloor(), mayLackAcknowledged);
     return new Voter(
         config, isArbiter(), election.term(), election.lastVote(), known, healthyPrimary);
   }
@@ -357,6 +393,7 @@ final class CoreState {
         electionTime,
         isLastResort(),
         isDiskFull(),
-        obstacle);
+        obstacle,
+        amnesia());
   }
 }

@@ -22,14 +22,16 @@ import java.util.random.RandomGenerator;
  * <p>Its parts: {@link CoreState} is the shared state, with {@link TermState} for the term, the
  * vote and the primary, and {@link Peers} for the other members. {@link RoleTransitions} changes
  * between follower, candidate and leader, {@link VoteHandler} answers vote requests, {@link
- * Heartbeats} exchanges heartbeats, {@link ElectionTriggers} decides when to run for election, and
- * {@link OperatorRequests} handles requests of operators.
+ * Heartbeats} exchanges heartbeats, {@link Recollection} makes up for a lost disk, {@link
+ * ElectionTriggers} decides when to run for election, and {@link OperatorRequests} handles requests
+ * of operators.
  */
 public final class ElectionCore {
   private final CoreState core;
   private final RoleTransitions roles;
   private final ElectionTimer timer;
   private final PrimaryDownEvidence evidence;
+  private final Recollection recollection;
   private final Heartbeats heartbeats;
   private final VoteHandler votes;
   private final ElectionTriggers triggers;
@@ -44,7 +46,8 @@ public final class ElectionCore {
     timer = timing.timer();
     evidence = timing.evidence();
     roles = new RoleTransitions(core, timing, counters);
-    heartbeats = new Heartbeats(core, roles, timer);
+    recollection = new Recollection(core, roles);
+    heartbeats = new Heartbeats(core, roles, timer, recollection);
     votes = new VoteHandler(core, roles, timing, heartbeats, counters);
     triggers = new ElectionTriggers(core, roles, timing);
     requests = new OperatorRequests(core, roles);
@@ -59,6 +62,7 @@ public final class ElectionCore {
     core.advance(nowMillis);
     dispatch(event);
     if (core.config() != null) {
+      recollection.settle();
       roles.settle();
       triggers.settle();
       heartbeats.settle();
@@ -124,6 +128,7 @@ public final class ElectionCore {
 
   private void install(Event.ConfigInstalled installed) {
     long timeoutBefore = core.config() == null ? -1 : core.electionTimeout();
+    recollection.installing(installed.config());
     core.install(installed.config(), installed.selfIndex());
     roles.enterIfHigher(installed.config().version().term());
     roles.installed();
@@ -199,9 +204,10 @@ public final class ElectionCore {
     return Math.min(due, triggers.wakeUp());
   }
 
-  /** The heartbeat that this member would send now, for callers that send one themselves. */
-  public HeartbeatRequest heartbeat() {
-    return heartbeats.request();
+  /** Begins to found a set; returns the heartbeat that asks whether a member is free for it. */
+  public HeartbeatRequest beginFounding() {
+    recollection.founding();
+    return heartbeats.request().checkingEmpty();
   }
 
   /** A snapshot of what this member knows. */

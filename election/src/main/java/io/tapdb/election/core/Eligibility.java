@@ -28,7 +28,7 @@ record Eligibility(CoreState core) {
     if (core.lastWritten().equals(OpTime.NULL)) {
       return Optional.of("it has no entries");
     }
-    if (core.mayLackAcknowledged()) {
+    if (core.mayLackAcknowledged() || core.election.lastVote().isForgotten()) {
       return Optional.of("it may lack entries that it has acknowledged");
     }
     if (!core.canLead()) {

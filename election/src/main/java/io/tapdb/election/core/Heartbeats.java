@@ -2,6 +2,7 @@
 package io.tapdb.election.core;
 
 import io.tapdb.election.config.ConfigVersion;
+import io.tapdb.election.message.DiskReport;
 import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.HeartbeatReply.Standing;
 import io.tapdb.election.message.HeartbeatRequest;
@@ -27,13 +28,16 @@ final class Heartbeats {
   private final CoreState core;
   private final RoleTransitions roles;
   private final ElectionTimer timer;
+  private final Recollection recollection;
   private final Eligibility eligibility;
   private long askConfigAt;
 
-  Heartbeats(CoreState core, RoleTransitions roles, ElectionTimer timer) {
+  Heartbeats(
+      CoreState core, RoleTransitions roles, ElectionTimer timer, Recollection recollection) {
     this.core = core;
     this.roles = roles;
     this.timer = timer;
+    this.recollection = recollection;
     eligibility = new Eligibility(core);
   }
 
@@ -63,7 +67,22 @@ final class Heartbeats {
     if (request.config().isNewerThan(core.configVersion())) {
       askConfig(request.from());
     }
-    core.out.add(new Effect.AnswerHeartbeat(event.token(), reply(request.config())));
+    if (request.checkEmpty()) {
+      recollection.founding();
+    }
+    HeartbeatReply reply = reply(request.config());
+    core.out.add(new Effect.AnswerHeartbeat(event.token(), reply.with(diskReport(reply, request))));
+  }
+
+  private DiskReport diskReport(HeartbeatReply reply, HeartbeatRequest request) {
+    boolean isShown = reply.log().isPresent() && core.votesBy().equals(core.lastWritten());
+    Peer peer = core.peers.get(request.fromId());
+    boolean isKnown = peer != null && core.host(peer.id()).equals(request.from());
+    return new DiskReport(
+        core.amnesia(),
+        isShown ? OpTime.NULL : core.votesBy(),
+        recollection.isRemoving(),
+        isKnown ? peer.had() : OpTime.NULL);
   }
 
   private void noteSender(Peer peer, HeartbeatRequest request) {
@@ -166,6 +185,8 @@ final class Heartbeats {
     }
     MemberState before = peer.state();
     peer.heartbeatAnswered(reply, event.roundTripMillis(), core.now());
+    peer.testified(reply, core.isAfterEarlierVotes(core.now() - event.roundTripMillis()));
+    recollection.reminded(reply.disk().askerHad());
     peer.heartbeat.finished(core.now(), interval());
     if (before != peer.state()) {
       core.out.log(LogEvent.MEMBER_STATE, "memberId", peer.id(), "state", peer.state());

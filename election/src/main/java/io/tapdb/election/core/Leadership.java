@@ -90,7 +90,8 @@ final class Leadership {
   /** Whether a newly added member has its data and replicates; an arbiter only has to be up. */
   private boolean isReady(Peer peer) {
     return switch (peer.state()) {
-      case SECONDARY, RECOVERING, ROLLBACK -> !peer.member().isArbiter() && replicates(peer);
+      case SECONDARY, RECOVERING, ROLLBACK ->
+          !peer.member().isArbiter() && replicates(peer) && peer.amnesia().knowsTerm();
       case ARBITER -> peer.member().isArbiter();
       default -> false;
     };

@@ -31,7 +31,13 @@ enum LogEvent {
   NEW_PRIMARY(29, Topic.REPL, "There is a new primary"),
   TWO_PRIMARIES(30, Level.WARNING, Topic.REPL, "Two members claim to be primary in one term"),
   NO_WAY_IN(
-      31, Level.WARNING, Topic.REPL, "Too few members can connect to this one, stepping down");
+      31, Level.WARNING, Topic.REPL, "Too few members can connect to this one, stepping down"),
+  SET_BACK(
+      40,
+      Level.WARNING,
+      Topic.REPL,
+      "This member lacks committed entries that it has had; its disk was set back"),
+  RELEARNT(41, Topic.REPL, "Learnt what this member may have promised before it lost its disk");
 
   private static final int FIRST = 7320000;
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.election.core;
 
+import io.tapdb.election.Relearning.Testimony;
 import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.Member;
+import io.tapdb.election.message.Amnesia;
+import io.tapdb.election.message.DiskReport;
 import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.HeartbeatReply.Standing;
 import io.tapdb.election.message.LogPositions;
@@ -10,6 +13,9 @@ import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
 import io.tapdb.election.view.MemberView;
 import io.tapdb.election.view.MemberView.Contact;
+import io.tapdb.oplog.OpTime;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Another member as this one sees it. */
@@ -44,6 +50,10 @@ final class Peer {
 
   /** When it last answered another member as primary. */
   private long witnessedAt = Long.MIN_VALUE;
+
+  private Amnesia amnesia = Amnesia.NONE;
+  private Optional<Testimony> testimony = Optional.empty();
+  private OpTime had = OpTime.NULL;
 
   /** The next heartbeat to it. */
   final HeartbeatSchedule heartbeat = new HeartbeatSchedule();
@@ -187,6 +197,61 @@ final class Peer {
     seen = now;
   }
 
+  /**
+   * Notes what an answer says about its disk.
+   *
+   * @param isLate see {@link Testimony#isLate}
+   */
+  void testified(HeartbeatReply reply, boolean isLate) {
+    DiskReport disk = reply.disk();
+    LogPositions positions = reply.log().orElse(LogPositions.NONE);
+    OpTime newest = Collections.max(List.of(disk.votesBy(), positions.written().opTime()));
+    MemberState state = reply.standing().state();
+    // a version before 0.10.0 shows an empty disk only by its lack of entries
+    boolean hasEntries = state == MemberState.ARBITER || !newest.equals(OpTime.NULL);
+    amnesia = disk.amnesia();
+    boolean remembers = amnesia == Amnesia.NONE && hasEntries;
+    boolean leads = state == MemberState.PRIMARY;
+    testimony =
+        Optional.of(
+            new Testimony(
+                remembers,
+                reply.standing().term(),
+                leads,
+                reply.config(),
+                disk.isRemoving(),
+                newest,
+                isLate));
+    OpTime kept =
+        Collections.min(List.of(positions.durable().opTime(), reply.committed().opTime()));
+    boolean knowsOfLoss = amnesia != Amnesia.NONE || reply.config().term() == ConfigVersion.NO_TERM;
+    had = knowsOfLoss ? OpTime.NULL : Collections.max(List.of(had, kept));
+  }
+
+  Amnesia amnesia() {
+    return amnesia;
+  }
+
+  /** Whether it has answered with that configuration, and has not forgotten its term. */
+  boolean holds(ConfigVersion version) {
+    return amnesia.knowsTerm() && testimony.filter(it -> it.config().equals(version)).isPresent();
+  }
+
+  /** Its last answer to this process, even if it is down now. */
+  Optional<Testimony> testimony() {
+    return testimony;
+  }
+
+  /** The newest committed entry that it has reported on its disk, which no rollback removes. */
+  OpTime had() {
+    return had;
+  }
+
+  /** Whether the entry by which it has voted shows an old disk; older versions name none. */
+  boolean isSetBack(OpTime votesBy) {
+    return !votesBy.equals(OpTime.NULL) && had.isAfter(votesBy);
+  }
+
   private boolean isRollingBack() {
     return standing.state() == MemberState.ROLLBACK;
   }
@@ -249,6 +314,7 @@ final class Peer {
         electionTime,
         standing.lastResort(),
         standing.diskFull(),
-        obstacle);
+        obstacle,
+        amnesia);
   }
 }

@@ -152,7 +152,8 @@ final class RoleTransitions {
       peer.otherContact(core.now());
     }
     enterIfHigher(event.reply().term());
-    boolean granted = event.reply().granted();
+    boolean granted =
+        event.reply().granted() && (peer == null || !peer.isSetBack(event.reply().votesBy()));
     Candidacy.Answer answer = granted ? Candidacy.Answer.GRANTED : Candidacy.Answer.REFUSED;
     if (candidacy == null || !candidacy.answered(event.memberId(), event.round(), answer)) {
       return;

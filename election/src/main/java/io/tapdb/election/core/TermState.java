@@ -89,6 +89,20 @@ final class TermState {
     lastVote = vote;
   }
 
+  /** Records that the disk may lack later votes. */
+  void forgetVotes() {
+    lastVote = lastVote.forgotten();
+  }
+
+  /** Records that no forgotten vote was in a later term; returns the record to store. */
+  VoteRecord abstainUpTo(long learnt) {
+    if (learnt > term) {
+      throw VOTE_IN_TERM.violated("an abstention in term %d during term %d", learnt, term);
+    }
+    lastVote = VoteRecord.abstention(Math.max(learnt, lastVote.term()));
+    return lastVote;
+  }
+
   /** Records that a member leads in the current term; returns whether that was unknown. */
   boolean primarySeen(long inTerm, int id, long now) {
     if (inTerm != term || id < 0) {

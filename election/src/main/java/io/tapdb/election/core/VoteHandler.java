@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.election.core;
 
+import io.tapdb.election.EvidenceRules;
 import io.tapdb.election.VoteAnswer;
 import io.tapdb.election.VoteRecord;
 import io.tapdb.election.VoteRequest;
@@ -73,15 +74,21 @@ final class VoteHandler {
       refuse(token, question, "this member is the primary");
     } else if (hasBetterClaim(question.request())) {
       refuse(token, question, "this member is a candidate itself");
-    } else if (leader < 0 || leader == candidate(question)) {
-      grantWithEvidence(token, question);
-    } else if (core.isElectionTimeoutOver() || evidence.isFor(core.election.term(), leader)) {
-      grantWithEvidence(token, question);
-    } else if (!core.settings().evidence()) {
-      refuse(token, question, "this member waits for the election timeout");
     } else {
-      waitingForProbe.put(token, new Doubt(question, core.election.term(), leader, core.now()));
-      core.out.add(new Effect.Probe(token, leader, PrimaryDownEvidence.PROBE_MILLIS));
+      judge(token, question, leader);
+    }
+  }
+
+  private void judge(long token, VoteMessage question, int leader) {
+    boolean knowsLeader = leader >= 0 && leader != candidate(question);
+    boolean misses = core.isElectionTimeoutOver() || evidence.isFor(core.election.term(), leader);
+    switch (EvidenceRules.judge(knowsLeader, misses, core.settings().evidence())) {
+      case GRANT -> grantWithEvidence(token, question);
+      case WAIT -> refuse(token, question, "this member waits for the election timeout");
+      case PROBE -> {
+        waitingForProbe.put(token, new Doubt(question, core.election.term(), leader, core.now()));
+        core.out.add(new Effect.Probe(token, leader, PrimaryDownEvidence.PROBE_MILLIS));
+      }
     }
   }
 
@@ -119,7 +126,7 @@ final class VoteHandler {
       refuse(event.token(), doubt.question(), "this member is no longer in the configuration");
     } else if (core.election.term() != doubt.term()) {
       answer(event.token(), doubt.question());
-    } else if (!event.refused() || receivedSince) {
+    } else if (!EvidenceRules.confirms(event.refused(), receivedSince)) {
       refuse(event.token(), doubt.question(), "the process of the primary is alive");
     } else {
       if (primary != null) {
@@ -152,7 +159,7 @@ final class VoteHandler {
       }
       case VoteAnswer.Granted vote -> {
         roles.enterIfHigher(vote.term());
-        VoteReply reply = new VoteReply(vote.term(), true, "");
+        VoteReply reply = new VoteReply(vote.term(), true, "", core.votesBy());
         if (vote.toRecord().isEmpty()) {
           reply(token, question, reply);
         } else {

@@ -27,7 +27,8 @@ public record HeartbeatReply(
     ConfigVersion config,
     Optional<SetConfig> newer,
     Optional<ObjectId> setId,
-    int featureLevel) {
+    int featureLevel,
+    DiskReport disk) {
   /** The version that a member without a configuration reports; older than every other. */
   public static final ConfigVersion NO_CONFIG = new ConfigVersion(-2, ConfigVersion.NO_TERM);
 
@@ -44,12 +45,31 @@ public record HeartbeatReply(
       Position committed,
       ConfigVersion config,
       Optional<SetConfig> newer) {
-    this(setName, standing, log, committed, config, newer, Optional.empty(), 0);
+    this(setName, standing, log, committed, config, newer, Optional.empty(), 0, DiskReport.NOTHING);
+  }
+
+  /** A reply that says nothing about lost disks. */
+  public HeartbeatReply(
+      String setName,
+      Standing standing,
+      Optional<LogPositions> log,
+      Position committed,
+      ConfigVersion config,
+      Optional<SetConfig> newer,
+      Optional<ObjectId> setId,
+      int featureLevel) {
+    this(setName, standing, log, committed, config, newer, setId, featureLevel, DiskReport.NOTHING);
+  }
+
+  /** The same reply with what it says about lost disks. */
+  public HeartbeatReply with(DiskReport said) {
+    return new HeartbeatReply(
+        setName, standing, log, committed, config, newer, setId, featureLevel, said);
   }
 
   /** The same reply with that feature level. */
   public HeartbeatReply withFeatureLevel(int level) {
-    return new HeartbeatReply(setName, standing, log, committed, config, newer, setId, level);
+    return new HeartbeatReply(setName, standing, log, committed, config, newer, setId, level, disk);
   }
 
   /** This reply, without the configuration if the receiver does not support its level. */
@@ -62,7 +82,8 @@ public record HeartbeatReply(
         config,
         newer.filter(document -> ConfigLevel.of(document) <= level),
         setId,
-        featureLevel);
+        featureLevel,
+        disk);
   }
 
   /**
@@ -151,7 +172,8 @@ public record HeartbeatReply(
             fields.int32("v", NO_CONFIG.version()), fields.int64("configTerm", NO_CONFIG.term())),
         fields.inner(CONFIG).or(() -> fields.inner(CONFIG_OF_LEVEL)).map(HeartbeatReply::config),
         fields.objectId("replicaSetId"),
-        fields.int32("featureLevel", 0));
+        fields.int32("featureLevel", 0),
+        DiskReport.read(fields));
   }
 
   private static SetConfig config(BsonDocument document) {
@@ -204,6 +226,7 @@ public record HeartbeatReply(
     if (featureLevel > 0) {
       fields.put("featureLevel", featureLevel);
     }
+    disk.write(fields);
     return fields.put("replicaSetId", setId).document();
   }
 }

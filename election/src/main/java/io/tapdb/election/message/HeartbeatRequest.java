@@ -16,6 +16,7 @@ import org.bson.types.ObjectId;
  * @param from the sender's address in its configuration, empty without one
  * @param fromId the sender's id in its configuration, -1 if not listed
  * @param setId the id of the sender's set, if it has a configuration
+ * @param checkEmpty whether the sender is about to initiate a set with the receiver
  */
 public record HeartbeatRequest(
     String setName,
@@ -24,7 +25,8 @@ public record HeartbeatRequest(
     int primaryId,
     String from,
     int fromId,
-    Optional<ObjectId> setId) {
+    Optional<ObjectId> setId,
+    boolean checkEmpty) {
   /** The only version of this protocol. */
   private static final int VERSION = 1;
 
@@ -32,6 +34,23 @@ public record HeartbeatRequest(
   public HeartbeatRequest(
       String setName, ConfigVersion config, long term, int primaryId, String from, int fromId) {
     this(setName, config, term, primaryId, from, fromId, Optional.empty());
+  }
+
+  /** An ordinary heartbeat. */
+  public HeartbeatRequest(
+      String setName,
+      ConfigVersion config,
+      long term,
+      int primaryId,
+      String from,
+      int fromId,
+      Optional<ObjectId> setId) {
+    this(setName, config, term, primaryId, from, fromId, setId, false);
+  }
+
+  /** The same heartbeat as the question whether the receiver is free for a new set. */
+  public HeartbeatRequest checkingEmpty() {
+    return new HeartbeatRequest(setName, config, term, primaryId, from, fromId, setId, true);
   }
 
   /**
@@ -48,21 +67,23 @@ public record HeartbeatRequest(
         fields.int32("primaryId", -1),
         fields.text("from", "").strip(),
         fields.int32("fromId", -1),
-        fields.objectId("replicaSetId"));
+        fields.objectId("replicaSetId"),
+        fields.bool("checkEmpty"));
   }
 
   /** The command to send. */
   public BsonDocument toBson() {
-    return MessageFields.empty()
-        .put("replSetHeartbeat", setName)
-        .put(config)
-        .put("hbv", VERSION)
-        .put("from", sentFrom())
-        .put("fromId", fromId)
-        .put("term", term)
-        .put("primaryId", primaryId)
-        .put("replicaSetId", setId)
-        .document();
+    MessageFields fields =
+        MessageFields.empty()
+            .put("replSetHeartbeat", setName)
+            .put(config)
+            .put("hbv", VERSION)
+            .put("from", sentFrom())
+            .put("fromId", fromId)
+            .put("term", term)
+            .put("primaryId", primaryId)
+            .put("replicaSetId", setId);
+    return (checkEmpty ? fields.put("checkEmpty", true) : fields).document();
   }
 
   /**

@@ -145,6 +145,10 @@ record MessageFields(BsonDocument document) {
     return put(name, empty().putTimestamp("ts", value.timestamp()).put("t", value.term()).document);
   }
 
+  MessageFields putIfAny(String name, OpTime value) {
+    return value.equals(OpTime.NULL) ? this : put(name, value);
+  }
+
   MessageFields put(ConfigVersion version) {
     return put("configVersion", version.version()).put("configTerm", version.term());
   }

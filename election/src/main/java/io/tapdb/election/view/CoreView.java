@@ -2,6 +2,7 @@
 package io.tapdb.election.view;
 
 import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.message.Amnesia;
 import io.tapdb.election.message.MemberState;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,11 @@ public record CoreView(
   /** Whether users may write here. */
   public boolean isWritable() {
     return role.phase() == LeaderPhase.WRITABLE;
+  }
+
+  /** What this member may have forgotten. */
+  public Amnesia amnesia() {
+    return member(selfId).map(MemberView::amnesia).orElse(Amnesia.NONE);
   }
 
   /** The member with this id. */

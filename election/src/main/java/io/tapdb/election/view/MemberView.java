@@ -2,6 +2,7 @@
 package io.tapdb.election.view;
 
 import io.tapdb.election.config.ConfigVersion;
+import io.tapdb.election.message.Amnesia;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 
@@ -18,6 +19,7 @@ import io.tapdb.election.message.MemberState;
  * @param lastResort whether it leads only while no fully fit member can
  * @param diskFull whether it is out of disk space
  * @param obstacle what the network keeps it from, although it runs
+ * @param amnesia what it may have forgotten, by its last answer
  */
 public record MemberView(
     int id,
@@ -30,7 +32,8 @@ public record MemberView(
     long electionTime,
     boolean lastResort,
     boolean diskFull,
-    Obstacle obstacle) {
+    Obstacle obstacle,
+    Amnesia amnesia) {
 
   /** A fault of the network that concerns a running member. */
   public enum Obstacle {
@@ -66,7 +69,8 @@ public record MemberView(
         electionTime,
         false,
         false,
-        Obstacle.NONE);
+        Obstacle.NONE,
+        Amnesia.NONE);
   }
 
   /** The time of something that has not happened. */

@@ -238,8 +238,8 @@ final class Scenario {
               view.role().state(),
               view.role().term(),
               view.role().primaryId(),
-              node.core.heartbeat().config().version(),
-              node.core.heartbeat().config().term(),
+              node.config.version().version(),
+              node.config.version().term(),
               node.last(),
               seen));
     }

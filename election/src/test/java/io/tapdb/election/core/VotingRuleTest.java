@@ -36,7 +36,7 @@ class VotingRuleTest {
     assertThat(bench.core.lastVote()).isEqualTo(record);
     bench.on(new Event.VoteStored(record));
     assertThat(bench.only(Effect.AnswerVote.class).token()).isEqualTo(7);
-    assertThat(reply(bench)).isEqualTo(new VoteReply(1, true, ""));
+    assertThat(reply(bench)).isEqualTo(new VoteReply(1, true, "", SingleCore.FIRST));
   }
 
   @Test
@@ -104,7 +104,7 @@ class VotingRuleTest {
         0,
         new StartFacts(
             "rs",
-            VoteRecord.NONE,
+            VoteRecord.abstention(0),
             LogPositions.at(new Position(SingleCore.FIRST, 1)),
             MemberState.STARTUP2,
             true));

@@ -33,6 +33,13 @@ public final class HeapStableStore implements StableStore {
    */
   private byte[] copied = new byte[0];
 
+  /** Another store with what this one has flushed. */
+  public HeapStableStore copy() {
+    HeapStableStore copy = new HeapStableStore();
+    copy.state = state;
+    return copy;
+  }
+
   /** Makes every flush fail with a full disk, or succeed again. */
   public void full(boolean isFull) {
     full = isFull;

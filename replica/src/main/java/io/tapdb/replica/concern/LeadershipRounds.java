@@ -3,6 +3,7 @@ package io.tapdb.replica.concern;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.election.Quorum;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.replica.member.Membership;
@@ -118,11 +119,11 @@ public final class LeadershipRounds {
     return view.config().flatMap(all -> all.byId(id)).filter(Member::isDataVoter).isPresent();
   }
 
-  /** Only an answer to a round that began after a read confirms it, however recent others are. */
   private boolean isConfirmed(SetView view, List<Progress.Row> voters) {
     int answers = 0;
     for (Progress.Row row : voters) {
-      answers += row.memberId() == view.core().selfId() || row.round() >= round ? 1 : 0;
+      answers +=
+          row.memberId() == view.core().selfId() || Quorum.confirms(row.round(), round) ? 1 : 0;
     }
     return answers >= view.config().map(SetConfig::writeMajority).orElse(Integer.MAX_VALUE);
   }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.fitness;
 
-import io.tapdb.election.config.ConfigVersion;
-import io.tapdb.election.config.Member;
-import io.tapdb.election.config.SetConfig;
+import io.tapdb.election.HealingFloor;
+import io.tapdb.election.message.Amnesia;
 import io.tapdb.election.view.CoreView;
 import io.tapdb.election.view.MemberView;
 import io.tapdb.oplog.OpTime;
@@ -11,9 +10,10 @@ import io.tapdb.replica.fitness.Situation.LogState;
 import io.tapdb.replica.fitness.Situation.OwnLog;
 import io.tapdb.replica.fitness.Situation.Peer;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Plans the {@link Repair} of a member: which peer to copy from, whether to replace the store, the
@@ -123,43 +123,25 @@ record RepairSources(Situation now) {
         && !peer.first().isAfter(last);
   }
 
-  /**
-   * A bound on the entries in a lost oplog that are or may become committed, or null if there is
-   * none yet. The primary has them all, if a majority knows of no later term. Otherwise each is on
-   * one of the other voters, unless this member was a majority by itself.
-   */
+  /** The {@link HealingFloor} of a lost oplog, or null if there is none yet. */
   private OpTime durabilityFloor() {
-    SetConfig config = now.config();
     CoreView view = now.view();
     OpTime newest = now.peers().stream().map(Peer::last).max(OpTime::compareTo).orElseThrow();
-    if (config.version().term() == ConfigVersion.NO_TERM) {
-      // an operator who forces a configuration accepts that writes may be lost
-      return newest;
-    }
-    List<Integer> witnesses =
+    Set<Integer> inTouch =
+        view.members().stream()
+            .filter(each -> each.isUp() && each.amnesia().knowsTerm())
+            .map(MemberView::id)
+            .collect(Collectors.toSet());
+    Set<Integer> witnesses =
         now.peers().stream()
             .filter(each -> !each.report().log().mayLackAcknowledged())
             .map(each -> each.member().id())
-            .toList();
-    if (witnesses.contains(view.role().primaryId())
-        && newest.term() == view.role().term()
-        && seesMajority()) {
-      return newest;
-    }
-    List<Integer> voters =
-        config.dataVoters().stream().map(Member::id).filter(id -> id != view.selfId()).toList();
-    boolean wasAlone = config.writeMajority() == 1 && voters.size() < config.dataVoters().size();
-    return !wasAlone && witnesses.containsAll(voters) ? newest : null;
-  }
-
-  private boolean seesMajority() {
-    CoreView view = now.view();
-    return now.config().voters().stream()
-            .filter(
-                voter ->
-                    voter.id() == view.selfId()
-                        || view.member(voter.id()).filter(MemberView::isUp).isPresent())
-            .count()
-        >= now.config().voteMajority();
+            .filter(id -> view.member(id).filter(it -> it.amnesia() != Amnesia.NONE).isEmpty())
+            .collect(Collectors.toSet());
+    CoreView.Role role = view.role();
+    return new HealingFloor(
+            now.config(), view.selfId(), role.term(), role.primaryId(), inTouch, witnesses, newest)
+        .bound()
+        .orElse(null);
   }
 }

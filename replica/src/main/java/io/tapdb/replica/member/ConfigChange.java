@@ -96,7 +96,7 @@ final class ConfigChange {
                     member.configRules(),
                     setup.setName(),
                     member.search(),
-                    member.core().heartbeat(),
+                    member.core().beginFounding(),
                     hint()));
   }
 

@@ -44,7 +44,8 @@ record Reconfiguration(ConfigRules rules, boolean force, boolean writeConcernCho
   static Map<Integer, ConfigCommitment.Holding> holdings(CoreView view) {
     Map<Integer, ConfigCommitment.Holding> byId = new TreeMap<>();
     for (MemberView member : view.members()) {
-      boolean counts = member.isUp();
+      // one that has forgotten its term may follow a primary that it has helped to replace
+      boolean counts = member.isUp() && member.amnesia().knowsTerm();
       if (counts) {
         byId.put(
             member.id(),

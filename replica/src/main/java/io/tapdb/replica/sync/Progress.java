@@ -45,13 +45,9 @@ public final class Progress {
       this(memberId, host, log, term, NO_ROUNDS);
     }
 
-    /**
-     * Whether a primary counts this report: only one made in the primary's own term. A member in a
-     * later term may have voted for another candidate before it had the entries that it reports;
-     * entries reported in an earlier term may have been rolled back since.
-     */
+    /** See {@link Quorum#counts}. */
     public boolean countsIn(long leadTerm) {
-      return term == leadTerm;
+      return Quorum.counts(term, leadTerm);
     }
   }
 
@@ -65,6 +61,7 @@ public final class Progress {
   private int selfId = -1;
   private LogPositions own = LogPositions.NONE;
   private volatile long term;
+  private boolean knowsTerm = true;
   private long round;
   private long leadTerm = NOT_LEADING;
   private boolean rollingBack;
@@ -146,7 +143,21 @@ public final class Progress {
   }
 
   private Row ownRow() {
-    return new Row(selfId, others.hostOf(selfId), own, term, round);
+    return new Row(selfId, others.hostOf(selfId), own, knowsTerm ? term : 0, round);
+  }
+
+  /**
+   * Sets whether this member knows that it has voted in no later term than its present one. If not,
+   * it reports term 0, so that no primary counts it.
+   */
+  public void knowsTerm(boolean knows) {
+    synchronized (this) {
+      if (knowsTerm == knows) {
+        return;
+      }
+      knowsTerm = knows;
+    }
+    moved();
   }
 
   /** Registers a listener for any progress, called on any thread; must be fast. */

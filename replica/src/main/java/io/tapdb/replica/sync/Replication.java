@@ -166,6 +166,7 @@ public final class Replication implements DataPlane {
   @Override
   public void updateView(SetView view) {
     context.progress().enterTerm(view.term());
+    context.progress().knowsTerm(view.core().amnesia().knowsTerm());
     view.config().ifPresent(config -> context.progress().configure(config, view.core().selfId()));
     context.updateView(view);
     if (!closed && seen.compareAndSet(false, true)) {

@@ -59,6 +59,9 @@ public final class LogMatching implements Invariant {
     /** The term the member was in when the entry became durable there. */
     private final Map<OpTime, Long> terms = new HashMap<>();
 
+    /** The same for the entries on disks that it has lost, whose reports may still be counted. */
+    private final Map<OpTime, Long> lost = new HashMap<>();
+
     private final List<LoggedEntry> cut = new ArrayList<>();
     private Oplog log;
 
@@ -84,7 +87,8 @@ public final class LogMatching implements Invariant {
      * Whether the entry became durable there while the member was in that term or an earlier one.
      */
     boolean heldInTerm(OpTime entry, long term) {
-      return covers(entry) && terms.getOrDefault(entry, 0L) <= term;
+      return lost.getOrDefault(entry, Long.MAX_VALUE) <= term
+          || (covers(entry) && terms.getOrDefault(entry, 0L) <= term);
     }
 
     /**
@@ -301,6 +305,7 @@ public final class LogMatching implements Invariant {
   @Override
   public void wiped(SimMember member) {
     Copy copy = copy(member.place());
+    copy.entries.forEach(entry -> copy.lost.putIfAbsent(entry, copy.terms.getOrDefault(entry, 0L)));
     copy.entries.clear();
     copy.terms.clear();
     copy.cut.clear();

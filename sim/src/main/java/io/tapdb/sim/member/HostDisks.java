@@ -28,11 +28,11 @@ final class HostDisks {
   private static final long SEARCH_HEAP_BYTES = 64 << 20;
   private static final long STORE_BYTES = 1 << 20;
 
-  final MemoryDisk log = new MemoryDisk();
-  final HeapStableStore base = new HeapStableStore();
+  final MemoryDisk log;
+  final HeapStableStore base;
   final ReadErrors readErrors = new ReadErrors();
-  final RottingStore rotting = new RottingStore(base, readErrors);
-  private final HeapStableStore localBase = new HeapStableStore();
+  final RottingStore rotting;
+  private final HeapStableStore localBase;
   private final HeapRollbackFiles rollbackFiles = new HeapRollbackFiles();
   final HeapDirectories search = new HeapDirectories();
 
@@ -46,6 +46,25 @@ final class HostDisks {
 
   /** The feature level that oplog and data require, leaving the configuration of the set aside. */
   private int dataLevel;
+
+  HostDisks() {
+    this(new MemoryDisk(), new HeapStableStore(), new HeapStableStore());
+  }
+
+  private HostDisks(MemoryDisk log, HeapStableStore base, HeapStableStore localBase) {
+    this.log = log;
+    this.base = base;
+    this.localBase = localBase;
+    this.rotting = new RottingStore(base, readErrors);
+  }
+
+  /** What a snapshot of the volume would have, without search indexes and rollback files. */
+  HostDisks snapshot() {
+    HostDisks copy = new HostDisks(log.afterPowerLoss(), base.copy(), localBase.copy());
+    copy.level = level;
+    copy.dataLevel = dataLevel;
+    return copy;
+  }
 
   /** The stores, opened by a process that supports feature levels up to this one. */
   StoreFiles stores(int supportedLevel, UserRequests userRequests) {

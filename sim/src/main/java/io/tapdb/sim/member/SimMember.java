@@ -344,7 +344,17 @@ public final class SimMember implements Endpoint {
 
   /** Deletes the data directory of the stopped node. */
   public void wipe() {
-    disks = new HostDisks();
+    replace(new HostDisks());
+  }
+
+  /** Takes a snapshot of the data directory; the result puts it in place for the stopped node. */
+  public Runnable snapshotDisks() {
+    HostDisks snapshot = disks.snapshot();
+    return () -> replace(snapshot);
+  }
+
+  private void replace(HostDisks others) {
+    disks = others;
     threads = null;
   }
 

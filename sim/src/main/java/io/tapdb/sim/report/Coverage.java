@@ -43,6 +43,7 @@ public final class Coverage {
     MEMBER_REMOVED,
     MEMBER_REPLACED,
     MEMBER_WIPED,
+    MEMBER_SET_BACK,
     FORCED_RECONFIG,
     RECONFIG,
     ELECTION,

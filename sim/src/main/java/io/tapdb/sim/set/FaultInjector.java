@@ -54,7 +54,7 @@ public final class FaultInjector {
         settings.has(SetSimulation.Feature.READ_ERRORS) ? new ReadErrorFaults(set, this) : null;
     if (readErrors != null) {
       faults.addAll(networks.all());
-      faults.addAll(processes.keepingDisks());
+      faults.addAll(processes.all());
       for (int weight = 0; weight < READ_ERROR_WEIGHT; weight++) {
         faults.addAll(readErrors.all());
       }
@@ -63,7 +63,7 @@ public final class FaultInjector {
     if (damage != null) {
       // no operator takes a member away, which may be the only sound one
       faults.addAll(networks.all());
-      faults.addAll(processes.keepingDisks());
+      faults.addAll(processes.all());
       for (int weight = 0; weight < DAMAGE_WEIGHT; weight++) {
         faults.addAll(damage.all());
       }
@@ -79,6 +79,7 @@ public final class FaultInjector {
     }
     faults.addAll(networks.all());
     faults.addAll(processes.all());
+    faults.addAll(new DiskFaults(set, this, processes).all());
     faults.addAll(elections.all());
     faults.addAll(new ConfigFaults(set).all());
     faults.add(new MajorityLoss(set, this, processes)::inject);

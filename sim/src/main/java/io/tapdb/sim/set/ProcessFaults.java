@@ -5,7 +5,6 @@ import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -31,13 +30,6 @@ final class ProcessFaults {
   }
 
   List<Fault> all() {
-    List<Fault> all = new ArrayList<>(keepingDisks());
-    all.addAll(List.of(this::wipe, this::wipe, this::emptyStale, this::emptyStale));
-    return all;
-  }
-
-  /** Those in which no operator empties a disk. */
-  List<Fault> keepingDisks() {
     return List.of(
         this::kill,
         this::killPrimary,
@@ -71,7 +63,7 @@ final class ProcessFaults {
   }
 
   /** A host whose process may be killed, or null if too many are down. */
-  private SimMember victim(SimMember wanted) {
+  SimMember victim(SimMember wanted) {
     long down =
         set.hosts.stream()
             .filter(host -> !set.lost.contains(host))
@@ -257,46 +249,11 @@ final class ProcessFaults {
     return true;
   }
 
-  /**
-   * Wipes a member that has been down for long. An operator may do that only while the other
-   * members alone hold everything committed.
-   */
-  private boolean wipe() {
-    SimMember host = victim(set.anyHost());
-    return host != null && host != set.primary() && wipe(host);
-  }
-
-  /** Wipes a member that is too stale, as its log message asks for. */
-  private boolean emptyStale() {
-    for (SimMember host : set.hosts) {
-      if (host.isRunning() && host.view().core().role().tooStale() && victim(host) != null) {
-        return wipe(host);
-      }
-    }
-    return false;
-  }
-
-  private boolean wipe(SimMember host) {
-    host.kill();
-    whenForgotten(
-        () -> {
-          if (!host.isRunning()) {
-            if (set.othersHoldAll(host)) {
-              set.wipe(host);
-            }
-            start(host);
-          }
-        });
-    return true;
-  }
-
-  private void whenForgotten(Runnable task) {
-    set.timeline.afterMillis(WIPE_AFTER_MILLIS, set.operator.run(), task);
-  }
-
   /** Starts hosts again that were given up, without data. */
   void emptyLater(List<SimMember> hosts) {
-    whenForgotten(
+    set.timeline.afterMillis(
+        WIPE_AFTER_MILLIS,
+        set.operator.run(),
         () ->
             hosts.forEach(
                 host -> {

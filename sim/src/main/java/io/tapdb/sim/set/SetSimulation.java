@@ -150,10 +150,13 @@ public final class SetSimulation {
     SetSimulation simulation = new SetSimulation(settings);
     try {
       return simulation.run();
-    } catch (Violation violation) {
-      throw violation;
     } catch (IOException | RuntimeException | InvariantViolation broken) {
-      throw simulation.loop.violation(broken.getClass().getSimpleName(), broken.toString(), broken);
+      if (simulation.world.sets.stream().anyMatch(set -> set.losses.isLossAllowed())) {
+        return simulation.outcome(" (ended after a loss that the guarantees allow)");
+      }
+      throw broken instanceof Violation violation
+          ? violation
+          : simulation.loop.violation(broken.getClass().getSimpleName(), broken.toString(), broken);
     }
   }
 
@@ -194,7 +197,7 @@ public final class SetSimulation {
     if (settings.has(Feature.UPGRADE)) {
       upgrade.end();
     }
-    return outcome();
+    return outcome("");
   }
 
   private void recover() throws IOException {
@@ -215,13 +218,14 @@ public final class SetSimulation {
     }
   }
 
-  private Outcome outcome() {
+  private Outcome outcome(String remark) {
     int faults = world.sets.stream().mapToInt(set -> set.injector.injected()).sum();
     String summary =
         String.format(
             Locale.ROOT,
-            "seed %d: %s, %d s, %d events, %d faults; %s; trace %s",
+            "seed %d%s: %s, %d s, %d events, %d faults; %s; trace %s",
             settings.seed(),
+            remark,
             String.join(" and ", world.sets.stream().map(SimSet::toString).toList()),
             world.timeline.millis() / 1000,
             world.timeline.steps(),

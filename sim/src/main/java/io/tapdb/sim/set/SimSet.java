@@ -70,6 +70,7 @@ public final class SimSet {
   final SimNetwork network;
   final LogMatching book;
   final List<Invariant> invariants = new ArrayList<>();
+  final DiskLosses losses = new DiskLosses(this);
   final CommittedLog committed;
   final Histories histories = new Histories();
   final MajorityReads reads;
@@ -157,6 +158,7 @@ public final class SimSet {
   private void addInvariants(OneVotePerTerm votes) {
     invariants.addAll(
         List.of(
+            losses,
             votes,
             new OneLeaderPerTerm(coverage),
             new ConfigsOnlyRise(coverage),

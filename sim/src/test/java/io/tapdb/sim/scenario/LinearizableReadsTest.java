@@ -52,7 +52,7 @@ class LinearizableReadsTest {
   @Test
   @Tag("full")
   void itWouldIfEarlierReportsConfirmedARound() {
-    Mutant.of(LeadershipRounds.class, "row.round() >= round", "true")
+    Mutant.of(LeadershipRounds.class, "Quorum.confirms(row.round(), round)", "true")
         .run(
             () -> assertThat(show(readAtAReplacedPrimary(), "cursor.firstBatch")).isEqualTo(FOUND));
   }

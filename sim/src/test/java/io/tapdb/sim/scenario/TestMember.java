@@ -140,6 +140,15 @@ public final class TestMember {
     host.wipe();
   }
 
+  /** Takes a snapshot of its disks; the result kills the node and puts that in place. */
+  Runnable snapshotDisks() {
+    Runnable restore = host.snapshotDisks();
+    return () -> {
+      kill();
+      restore.run();
+    };
+  }
+
   void rot(RottingStore.Rot how) {
     host.store().rot(how);
   }

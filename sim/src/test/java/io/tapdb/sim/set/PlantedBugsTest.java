@@ -57,6 +57,12 @@ class PlantedBugsTest {
   }
 
   @Test
+  void aWipedMemberThatVotesOnceItHasCopiedAnySourceIsFound() {
+    Mutant hasty = Mutant.of(VoteRules.class, "voter.lastVote().isForgotten()", "false");
+    assertFound(1, hasty, "LeaderHasAllCommitted", "OneLeaderPerTerm");
+  }
+
+  @Test
   void aCopyThatIsNotVerifiedIsFound() {
     Mutant trusting = Mutant.of(SYNC + "CopyRun", "unverified.put(file.name(), file.bytes());", "");
     assertFound(5, trusting, Feature.DAMAGE, "Fault");
@@ -85,7 +91,8 @@ class PlantedBugsTest {
 
   @Test
   void countingReportsOfAnOlderTermIsFound() {
-    Mutant lenient = Mutant.of(Progress.class, "return term == leadTerm;", "return true;");
+    Mutant lenient =
+        Mutant.of(Progress.class, "return Quorum.counts(term, leadTerm);", "return true;");
     assertFound(14, lenient, "CommitIsOnMajority", "LeaderHasAllCommitted", "LogMatching");
   }
 
