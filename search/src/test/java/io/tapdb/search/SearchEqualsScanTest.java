@@ -61,7 +61,8 @@ class SearchEqualsScanTest {
   @Test
   @Tag("full")
   void anOverlayThatOmitsChangesIsStoppedAtItsCause() {
-    Mutant faulty = Mutant.of(INDEX + "Overlay", "!isAfter(handle.totals().changed(), same)", "same != 0");
+    Mutant faulty =
+        Mutant.of(INDEX + "Overlay", "!isAfter(handle.totals().changed(), same)", "same != 0");
 
     assertThatThrownBy(() -> faulty.run(() -> runSeeds(4)))
         .hasMessageContaining("a search overlay covers every change that its index lacks")
