@@ -31,6 +31,11 @@ public final class ManualClock implements NodeClock {
     nanos += byMillis * 1_000_000;
   }
 
+  /** Sets the wall clock alone, also back. */
+  public synchronized void setDate(long dateMillis) {
+    millis = dateMillis;
+  }
+
   /** Advances the clock at every reading, so that loops that wait for a time limit end. */
   public synchronized void passPerReading(long newNanosPerReading) {
     nanosPerReading = newNanosPerReading;

@@ -84,6 +84,8 @@ class TimeSeriesDefinitionsTest {
 
   @Test
   void mistakesAreRefused() {
+    // from 2038 on, not even the longest expiry reaches back before 1970
+    node.clock().setDate(1_750_000_000_000L);
     Refusals.check(
         node,
         """
