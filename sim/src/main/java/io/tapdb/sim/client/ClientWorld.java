@@ -48,7 +48,7 @@ public record ClientWorld(
     return place - hosts.getLast().place() - 1;
   }
 
-  /** Reads all documents of a member at this moment, even in the middle of a write. */
+  /** Reads all documents of a member if it is at work, even in the middle of a write. */
   public void readNow(SimMember member) {
     member.answerNow(
         StrictWrites.READ_ALL,

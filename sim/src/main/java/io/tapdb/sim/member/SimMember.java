@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * A host of a simulated set: its disks, its clock, and the real node that runs on it, through all
@@ -60,7 +59,6 @@ public final class SimMember implements Endpoint {
   private int knownLevel = FeatureLevel.NEWEST;
   private boolean isFirstVersion;
   private boolean syncsSlowly;
-  private Consumer<SimMember> reader = member -> {};
   private MemberThreads threads;
   private ReplicaNode node;
   private ProcessRun run;
@@ -137,24 +135,14 @@ public final class SimMember implements Endpoint {
     return node.streams();
   }
 
-  /** Sets the client of {@link #readIfAtWork}. */
-  public void reader(Consumer<SimMember> client) {
-    reader = client;
-  }
-
-  /** If this node is at work, a client reads all its documents, even in the middle of a write. */
-  public void readIfAtWork() {
-    if (node != null && world.timeline().isInEventOf(run)) {
-      reader.accept(this);
-    }
-  }
-
-  /** Has the node answer a read at this moment, whatever it is doing. */
+  /** Has a node that is at work answer a read at this moment, whatever it is doing. */
   public void answerNow(Doc command, ReplySink sink) {
-    threads.runAtOnce(
-        () -> {
-          var unused = node.dispatcher().dispatch(inside, "test", command.toByteArray(), sink);
-        });
+    if (node != null && world.timeline().isInEventOf(run)) {
+      threads.runAtOnce(
+          () -> {
+            var unused = node.dispatcher().dispatch(inside, "test", command.toByteArray(), sink);
+          });
+    }
   }
 
   public boolean isRunning() {
@@ -216,7 +204,7 @@ public final class SimMember implements Endpoint {
       world.coverage().count(Coverage.Event.TORN_TAIL);
     }
     node = opened;
-    world.strategies().afterStart().accept(this);
+    world.strategies().afterStart().accept(opened);
     world.trace().note("start", place);
   }
 

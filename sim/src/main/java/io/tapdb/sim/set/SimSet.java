@@ -123,7 +123,7 @@ public final class SimSet {
             diaries,
             plan.safest(),
             plan.padding());
-    hosts.forEach(host -> host.reader(clientWorld::readNow));
+    world.settings.strategies().midWrite().accept(() -> hosts.forEach(clientWorld::readNow));
     for (int client = 0; client < plan.clients(); client++) {
       clients.add(new SimClient(clientWorld, network.addCaller()));
     }

@@ -40,7 +40,7 @@ class PlantedTransactionBugsTest {
     String step = "applier.apply(document.write(), at);";
     String read = MidCommit.class.getName() + ".read();";
     Mutant.of(WRITE + "PlanCommitter", step, step + read + "store.publish(at);")
-        .run(() -> assertFound(1, Strategies.HONEST.afterStart(MidCommit::watch), "Snapshots"));
+        .run(() -> assertFound(1, Strategies.HONEST.midWrite(MidCommit::readBy), "Snapshots"));
   }
 
   @Test

@@ -49,9 +49,7 @@ class ReadErrorsTest {
 
   private static void assertFound(Consumer<ReplicaNode> bug, String invariant) {
     PlantedBugsTest.assertFound(
-        settings ->
-            withReadErrors(settings)
-                .withStrategies(Strategies.HONEST.afterStart(member -> bug.accept(member.node()))),
+        settings -> withReadErrors(settings).withStrategies(Strategies.HONEST.afterStart(bug)),
         invariant);
   }
 }
