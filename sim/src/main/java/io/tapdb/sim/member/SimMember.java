@@ -335,13 +335,11 @@ public final class SimMember implements Endpoint {
     replace(new HostDisks());
   }
 
-  /** Takes a snapshot of the data directory; the result puts it in place for the stopped node. */
-  public Runnable snapshotDisks() {
-    HostDisks snapshot = disks.snapshot();
-    return () -> replace(snapshot);
+  HostDisks disks() {
+    return disks;
   }
 
-  private void replace(HostDisks others) {
+  void replace(HostDisks others) {
     disks = others;
     threads = null;
   }

@@ -86,8 +86,7 @@ final class SimStream {
           && listener != null
           && arrived > 0
           && network.links().fits(coming.element())
-          && !network.links().isCut(other().place, place)
-          && verdict() == Firewall.Verdict.PASS) {
+          && !network.links().isCut(other().place, place)) {
         arrived--;
         byte[] message = coming.remove();
         if (message == GOODBYE) {

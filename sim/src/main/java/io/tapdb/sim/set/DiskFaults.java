@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.sim.set;
 
+import io.tapdb.sim.member.DiskSnapshot;
 import io.tapdb.sim.member.SimMember;
 import io.tapdb.sim.report.Coverage;
 import java.util.List;
@@ -72,15 +73,15 @@ final class DiskFaults {
 
   private boolean setBack() {
     SimMember host = set.anyHost();
-    Runnable restore = host.snapshotDisks();
+    DiskSnapshot snapshot = new DiskSnapshot(host);
     injector.later(
-        500, 20_000, () -> replaceDisk(processes.victim(host), () -> setBack(host, restore)));
+        500, 20_000, () -> replaceDisk(processes.victim(host), () -> setBack(host, snapshot)));
     return true;
   }
 
-  private void setBack(SimMember host, Runnable restore) {
+  private void setBack(SimMember host, DiskSnapshot snapshot) {
     set.coverage.count(Coverage.Event.MEMBER_SET_BACK);
-    restore.run();
+    snapshot.restore();
     set.invariants.forEach(invariant -> invariant.wiped(host));
     set.losses.setBack(host);
   }

@@ -17,6 +17,7 @@ import io.tapdb.replica.port.Connection;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.replica.port.UserRequests;
 import io.tapdb.search.index.HeapDirectories;
+import io.tapdb.sim.member.DiskSnapshot;
 import io.tapdb.sim.member.MemberWorld;
 import io.tapdb.sim.member.ReadErrors;
 import io.tapdb.sim.member.RottingStore;
@@ -142,10 +143,10 @@ public final class TestMember {
 
   /** Takes a snapshot of its disks; the result kills the node and puts that in place. */
   Runnable snapshotDisks() {
-    Runnable restore = host.snapshotDisks();
+    DiskSnapshot snapshot = new DiskSnapshot(host);
     return () -> {
       kill();
-      restore.run();
+      snapshot.restore();
     };
   }
 
