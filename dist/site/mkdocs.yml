@@ -182,6 +182,7 @@ nav:
       - docs/contribute/developing.md
       - ARCHITECTURE.md
       - docs/contribute/terms.md
+      - docs/contribute/protocol.md
       - docs/contribute/testing.md
       - docs/contribute/simulator.md
       - docs/contribute/process-tests.md
