@@ -4,7 +4,6 @@ package io.tapdb.election;
 import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.oplog.OpTime;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ public final class Relearning {
 
   /** An answer from before this configuration says nothing about how it came to be. */
   private static boolean isAbout(SetConfig config, Testimony said) {
-    return said.config().equals(config.version()) || said.config().equals(HeartbeatReply.NO_CONFIG);
+    return said.config().equals(config.version()) || said.config().equals(ConfigVersion.NONE);
   }
 
   /**

@@ -9,7 +9,6 @@ import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.Configs;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.oplog.OpTime;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +24,7 @@ class RelearningTest {
   private static final Testimony STALE = new Testimony(true, 2, false, VERSION, false, OLD, true);
   private static final Testimony EARLY = new Testimony(true, 2, false, VERSION, false, OLD, false);
   private static final Testimony EMPTY =
-      new Testimony(false, 0, false, HeartbeatReply.NO_CONFIG, false, OpTime.NULL, true);
+      new Testimony(false, 0, false, ConfigVersion.NONE, false, OpTime.NULL, true);
 
   /** What member 0 learns from the members after it. */
   private static Optional<Lesson> learn(SetConfig config, Testimony... answers) {

@@ -220,7 +220,7 @@ public final class ScriptedMembership implements Membership {
             new HeartbeatReply.Standing(view.state(), view.term(), -1, 0, "", true),
             Optional.empty(),
             Position.NONE,
-            HeartbeatReply.NO_CONFIG,
+            ConfigVersion.NONE,
             Optional.empty()));
   }
 

@@ -3,10 +3,10 @@ package io.tapdb.commands.replset;
 
 import io.tapdb.commands.dispatch.WallTimes;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.view.MemberView;
@@ -78,7 +78,7 @@ final class MemberRows {
       into.putTimestamp("electionTime", seen.electionTime())
           .putDate("electionDate", (seen.electionTime() >>> 32) * 1000);
     }
-    boolean hasConfig = !seen.config().equals(HeartbeatReply.NO_CONFIG);
+    boolean hasConfig = !seen.config().equals(ConfigVersion.NONE);
     if (hasConfig || seen.self()) {
       into.put("configVersion", seen.self() ? config.version().version() : seen.config().version())
           .put("configTerm", seen.self() ? config.version().term() : seen.config().term());

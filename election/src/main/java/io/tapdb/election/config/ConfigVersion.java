@@ -14,6 +14,9 @@ public record ConfigVersion(int version, long term) {
   /** The term of a configuration that was proposed or forced by a user, not made by a primary. */
   public static final long NO_TERM = -1;
 
+  /** The version that a member without a configuration reports; older than every other. */
+  public static final ConfigVersion NONE = new ConfigVersion(-2, NO_TERM);
+
   public boolean isNewerThan(ConfigVersion other) {
     if (term == NO_TERM || other.term == NO_TERM || term == other.term) {
       return version > other.version;

@@ -9,7 +9,6 @@ import io.tapdb.election.config.Member;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.config.SetTimeouts;
 import io.tapdb.election.message.Amnesia;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
@@ -286,7 +285,7 @@ final class CoreState {
   }
 
   ConfigVersion configVersion() {
-    return config == null ? HeartbeatReply.NO_CONFIG : config.version();
+    return config == null ? ConfigVersion.NONE : config.version();
   }
 
   /** The id of the set, which never changes; empty without a configuration. */

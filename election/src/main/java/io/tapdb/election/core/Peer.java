@@ -28,7 +28,7 @@ final class Peer {
 
   private Member member;
   private Standing standing = NOT_CONTACTED;
-  private ConfigVersion config = HeartbeatReply.NO_CONFIG;
+  private ConfigVersion config = ConfigVersion.NONE;
 
   /** The positions it last reported itself, which are lower than before after a rollback. */
   private LogPositions reported = LogPositions.NONE;

@@ -13,7 +13,7 @@ import org.bson.types.ObjectId;
  * The answer to a heartbeat.
  *
  * @param log empty from an arbiter and during initial sync
- * @param config {@link #NO_CONFIG} if it has none
+ * @param config {@link ConfigVersion#NONE} if it has none
  * @param newer its configuration, if the sender's is older
  * @param setId the id of its set, if it has a configuration
  * @param featureLevel the highest feature level it knows; 0 from version 0.1.0, which does not send
@@ -29,8 +29,6 @@ public record HeartbeatReply(
     Optional<ObjectId> setId,
     int featureLevel,
     DiskReport disk) {
-  /** The version that a member without a configuration reports; older than every other. */
-  public static final ConfigVersion NO_CONFIG = new ConfigVersion(-2, ConfigVersion.NO_TERM);
 
   private static final String CONFIG = "config";
 
@@ -169,7 +167,8 @@ public record HeartbeatReply(
         log,
         fields.position("lastOpCommitted", "lastCommittedWall"),
         new ConfigVersion(
-            fields.int32("v", NO_CONFIG.version()), fields.int64("configTerm", NO_CONFIG.term())),
+            fields.int32("v", ConfigVersion.NONE.version()),
+            fields.int64("configTerm", ConfigVersion.NONE.term())),
         fields.inner(CONFIG).or(() -> fields.inner(CONFIG_OF_LEVEL)).map(HeartbeatReply::config),
         fields.objectId("replicaSetId"),
         fields.int32("featureLevel", 0),

@@ -11,7 +11,7 @@ import org.bson.types.ObjectId;
 /**
  * What a member sends to every other one at intervals, to learn their state and tell its own.
  *
- * @param config {@link HeartbeatReply#NO_CONFIG} if the sender has none
+ * @param config {@link ConfigVersion#NONE} if the sender has none
  * @param primaryId the primary that the sender knows, -1 for none
  * @param from the sender's address in its configuration, empty without one
  * @param fromId the sender's id in its configuration, -1 if not listed

@@ -102,7 +102,7 @@ record MessageFields(BsonDocument document) {
 
   ConfigVersion configVersion() {
     return new ConfigVersion(
-        int32("configVersion", HeartbeatReply.NO_CONFIG.version()),
+        int32("configVersion", ConfigVersion.NONE.version()),
         int64("configTerm", ConfigVersion.NO_TERM));
   }
 

@@ -12,8 +12,7 @@ import io.tapdb.election.message.MemberState;
  * @param state {@link MemberState#DOWN} if it does not answer
  * @param log the latest positions that it or others reported
  * @param contact when it was in contact
- * @param config {@link io.tapdb.election.message.HeartbeatReply#NO_CONFIG} if it has none or has
- *     not reported yet
+ * @param config {@link ConfigVersion#NONE} if it has none or has not reported yet
  * @param syncSource the address of its sync source, empty for none
  * @param electionTime as primary, the timestamp of its first entry; else 0
  * @param lastResort whether it leads only while no fully fit member can

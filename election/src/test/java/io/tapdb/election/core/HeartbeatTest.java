@@ -123,7 +123,7 @@ class HeartbeatTest {
 
   @Test
   void anOlderConfigurationIsAnsweredWithTheOwn() {
-    SingleCore bench = SingleCore.of(3).asked(1, 0, -1, HeartbeatReply.NO_CONFIG);
+    SingleCore bench = SingleCore.of(3).asked(1, 0, -1, ConfigVersion.NONE);
     HeartbeatReply reply = bench.only(Effect.AnswerHeartbeat.class).reply();
     assertThat(reply.newer()).contains(bench.config);
     assertThat(reply.log()).isPresent();
@@ -311,7 +311,7 @@ class HeartbeatTest {
     assertThat(effects).hasSize(2);
     assertThat(((Effect.AskConfig) effects.get(0)).host()).isEqualTo("a:1");
     HeartbeatReply reply = ((Effect.AnswerHeartbeat) effects.get(1)).reply();
-    assertThat(reply.config()).isEqualTo(HeartbeatReply.NO_CONFIG);
+    assertThat(reply.config()).isEqualTo(ConfigVersion.NONE);
     assertThat(reply.standing().state()).isEqualTo(MemberState.STARTUP);
     assertThat(reply.log()).isEmpty();
     assertThat(core.view().members()).isEmpty();

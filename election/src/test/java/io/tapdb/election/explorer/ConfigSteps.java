@@ -9,7 +9,6 @@ import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.NextConfig;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.explorer.Node.Role;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.oplog.OpTime;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,7 +46,7 @@ record ConfigSteps(Bounds bounds) {
     Map<Integer, Holding> holdings = new HashMap<>();
     for (int id = 0; id < primary.config.members().size(); id++) {
       boolean holds = id == primary.id || (primary.configHolders & 1 << id) != 0;
-      ConfigVersion version = holds ? primary.config.version() : HeartbeatReply.NO_CONFIG;
+      ConfigVersion version = holds ? primary.config.version() : ConfigVersion.NONE;
       holdings.put(id, new Holding(version, primary.entry(primary.row(id))));
     }
     OpTime needed =

@@ -188,7 +188,7 @@ class MessageTest {
     assertThatThrownBy(() -> VoteReply.parse(wrong))
         .hasMessageContaining("'term' must be a number");
     BsonDocument far =
-        new HeartbeatRequest("rs", HeartbeatReply.NO_CONFIG, 1, 1, "", 1)
+        new HeartbeatRequest("rs", ConfigVersion.NONE, 1, 1, "", 1)
             .toBson()
             .append("fromId", new BsonInt64(1L << 40));
     assertThatThrownBy(() -> HeartbeatRequest.parse(far)).hasMessageContaining("out of range");

@@ -5,6 +5,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.election.config.ConfigRefusal;
 import io.tapdb.election.config.ConfigRules;
+import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.InitiateRules;
 import io.tapdb.election.config.Member;
@@ -125,7 +126,7 @@ final class Initiation {
     Optional<TapdbException> tooOld = guard.checkInitialMember(config, host);
     if (tooOld.isPresent()) {
       refuse(tooOld.get());
-    } else if (!reply.config().equals(HeartbeatReply.NO_CONFIG)) {
+    } else if (!reply.config().equals(ConfigVersion.NONE)) {
       refuse(
           new TapdbException(
               ErrorCode.ALREADY_INITIALIZED,

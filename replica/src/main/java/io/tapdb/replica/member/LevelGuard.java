@@ -163,7 +163,7 @@ final class LevelGuard {
   static HeartbeatRequest question(SetConfig present) {
     Optional<ObjectId> setId = present.settings().replicaSetId();
     return new HeartbeatRequest(
-        present.name(), HeartbeatReply.NO_CONFIG, ConfigVersion.NO_TERM, -1, "", -1, setId);
+        present.name(), ConfigVersion.NONE, ConfigVersion.NO_TERM, -1, "", -1, setId);
   }
 
   private TapdbException unfit(HostPort host, int needed) {

@@ -3,13 +3,13 @@ package io.tapdb.replica.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.config.Member;
 import io.tapdb.election.config.MemberOptions;
 import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.config.SetSettings;
 import io.tapdb.election.config.SetTimeouts;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.message.Position;
@@ -104,7 +104,7 @@ class SyncSourceChoiceTest {
         LogPositions.at(new Position(OpTime.of(candidate.seconds(), 1, 1), 0)),
         new MemberView.Contact(
             up ? 0 : MemberView.NEVER, 0, 0, candidate.ping(), candidate.answers(), ""),
-        HeartbeatReply.NO_CONFIG,
+        ConfigVersion.NONE,
         "",
         0);
   }

@@ -7,9 +7,9 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
 import io.tapdb.document.script.ScriptEngine;
 import io.tapdb.document.sort.HeapSpill;
+import io.tapdb.election.config.ConfigVersion;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.election.core.Event;
-import io.tapdb.election.message.HeartbeatReply;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.view.CoreView;
@@ -215,7 +215,7 @@ final class TestPlane implements DataEvents, DirectPeers.Party {
             : scene.primaryId == other.id ? MemberState.PRIMARY : MemberState.SECONDARY,
         lives ? other.progress.own() : LogPositions.NONE,
         contact,
-        HeartbeatReply.NO_CONFIG,
+        ConfigVersion.NONE,
         "",
         0);
   }
