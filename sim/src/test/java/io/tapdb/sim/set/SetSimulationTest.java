@@ -44,7 +44,10 @@ class SetSimulationTest {
   @Test
   @Tag("full")
   void aSetKeepsThemInEverySituationThatTheSimulatorCanBringAbout() throws Exception {
-    Coverage total = check(LongStream.rangeClosed(1, SEEDS).boxed().toList());
+    // about one seed in a hundred tears the end of an oplog
+    LongStream tearing = LongStream.of(332, 356);
+    Coverage total =
+        check(LongStream.concat(LongStream.rangeClosed(1, SEEDS), tearing).boxed().toList());
     assertThat(total.missing(Coverage.Event.OF_SET)).as("what never happened").isEmpty();
   }
 
