@@ -93,6 +93,8 @@ public final class Interleavings {
                 "-Xmn128m",
                 "-XX:+EnableDynamicAgentLoading",
                 "-Djdk.attach.allowAttachSelf=true",
+                // the checker reads the fields of the comparators that a scene holds
+                "--add-opens=java.base/java.util=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:ReservedCodeCacheSize=256m",
                 // one thread runs at a time, and with more processors the others would spin
