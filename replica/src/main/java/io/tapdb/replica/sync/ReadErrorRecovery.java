@@ -12,15 +12,14 @@ record ReadErrorRecovery(
     PlaneContext context,
     DataPlaneQueue orders,
     OplogServer source,
-    SecondarySide following,
-    PrimarySide leading) {
+    SecondarySide following) {
 
   /**
    * Starts the recovery if it is due and the data plane is idle; polled often.
    *
-   * @param follows whether the member replicates
+   * @param resume takes up the course of the data plane again
    */
-  void reopenIfDue(boolean follows) {
+  void reopenIfDue(Runnable resume) {
     PendingReopen pendingReopen = context.data().pendingReopen();
     if (orders.isBusy() || !pendingReopen.isDue()) {
       return;
@@ -30,19 +29,15 @@ record ReadErrorRecovery(
     following.stop(
         () ->
             pendingReopen.reopen(
-                () -> context.replicationExecutor().execute(() -> opened(follows))));
+                () -> context.replicationExecutor().execute(() -> opened(resume))));
   }
 
-  private void opened(boolean follows) {
+  private void opened(Runnable resume) {
     if (orders.isClosed()) {
       return;
     }
     context.opened();
-    if (follows) {
-      following.replicate();
-    } else if (leading.resume()) {
-      source.open();
-    }
+    resume.run();
     orders.end();
   }
 }

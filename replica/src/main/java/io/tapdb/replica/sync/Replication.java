@@ -53,6 +53,7 @@ public final class Replication implements DataPlane {
   private final AtomicBoolean stirred = new AtomicBoolean();
   private final AtomicBoolean seen = new AtomicBoolean();
   private Course course = Course.REST;
+  private Runnable drained = () -> {};
   private volatile boolean closed;
 
   private Replication(DataPlaneSetup setup) {
@@ -67,7 +68,7 @@ public final class Replication implements DataPlane {
     this.source = new OplogServer(context, this::facts);
     following.source(source);
     this.leading = new PrimarySide(context);
-    this.readErrorRecovery = new ReadErrorRecovery(context, orders, source, following, leading);
+    this.readErrorRecovery = new ReadErrorRecovery(context, orders, source, following);
     this.moved = new ProgressEvents(setup.progress(), setup.events());
   }
 
@@ -151,11 +152,22 @@ public final class Replication implements DataPlane {
         sign, OplogServer.MAX_KEEPALIVE_TIMEOUTS * context.silenceMillis() * NANOS_PER_MILLI);
     following.fetching().tick(sign);
     leading.tick();
-    if (course != Course.CATCH_UP && course != Course.DRAIN) {
-      readErrorRecovery.reopenIfDue(course == Course.FOLLOW);
+    // a catch-up ends by itself, but a drain needs the data
+    if (course != Course.CATCH_UP) {
+      readErrorRecovery.reopenIfDue(this::resume);
     }
     following.healing().look();
     following.work();
+  }
+
+  private void resume() {
+    if (course == Course.FOLLOW) {
+      following.replicate();
+    } else if (course == Course.DRAIN) {
+      following.drain(drained);
+    } else if (leading.resume()) {
+      source.open();
+    }
   }
 
   @Override
@@ -226,7 +238,12 @@ public final class Replication implements DataPlane {
     orders.submit(
         () -> {
           course = Course.DRAIN;
-          following.drain(() -> context.report(new Event.Drained(term)));
+          drained =
+              () -> {
+                drained = () -> {};
+                context.report(new Event.Drained(term));
+              };
+          following.drain(drained);
         });
   }
 

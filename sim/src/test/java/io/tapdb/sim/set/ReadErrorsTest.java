@@ -21,6 +21,13 @@ class ReadErrorsTest {
   }
 
   @Test
+  void aNewPrimaryThatMeetsOneBeforeItHasAppliedAllGoesOn() {
+    SetSimulation.Settings settings =
+        SetSimulation.Settings.of(7100188).with(SetSimulation.Feature.READ_ERRORS);
+    assertThat(SetSimulation.run(settings).faults()).isPositive();
+  }
+
+  @Test
   void theyLeaveNoTrace() {
     Coverage total = new Coverage();
     for (long seed = 1; seed <= Long.getLong("seeds", 3); seed++) {
