@@ -94,7 +94,8 @@ final class RecoveryCheck {
     for (SimMember host : set.hosts) {
       boolean stale = host.isRunning() && host.view().core().role().tooStale();
       // damage has to heal without an operator
-      if (stale && set.othersHoldAll(host) && set.injector.isSound(host)) {
+      boolean mayGo = stale && (set.othersHoldAll(host) || set.losses.isCovered(host));
+      if (mayGo && set.injector.isSound(host)) {
         host.kill();
         // a second wipe would meet a member that the first has healed
         if (toWipe.add(host)) {
