@@ -46,20 +46,20 @@ class PlantedBugsTest {
   void forgettingTheVoteAtARestartIsFound() {
     Strategies forgetful = Strategies.HONEST.with(PlantedBugsTest::forgetVote);
     // the term is forgotten too, so entries of a replaced primary are accepted
-    assertFound(14, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
+    assertFound(15, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
   }
 
   /** It votes as if it had never had an entry. */
   @Test
   void aHealingMemberThatVotesTooEarlyIsFound() {
     Mutant hasty = Mutant.of(VoteRules.class, "lostOrNew && candidate.term() > 0", "false");
-    assertFound(1, hasty, Feature.DAMAGE, "LeaderHasAllCommitted");
+    assertFound(3, hasty, Feature.DAMAGE, "LeaderHasAllCommitted");
   }
 
   @Test
   void aWipedMemberThatVotesOnceItHasCopiedAnySourceIsFound() {
     Mutant hasty = Mutant.of(VoteRules.class, "voter.lastVote().isForgotten()", "false");
-    assertFound(1, hasty, "LeaderHasAllCommitted", "OneLeaderPerTerm");
+    assertFound(24, hasty, "LeaderHasAllCommitted", "OneLeaderPerTerm");
   }
 
   @Test
@@ -71,7 +71,7 @@ class PlantedBugsTest {
   /** What a failed sync left readable is regarded as durable at the next start. */
   @Test
   void trustingTheCacheAfterARestartIsFound() {
-    assertFound(18, Strategies.HONEST.with(MemoryDisk::skipEqualWrites), "DurableIsOnDisk");
+    assertFound(23, Strategies.HONEST.with(MemoryDisk::skipEqualWrites), "DurableIsOnDisk");
   }
 
   private static void forgetVote(MemoryDisk disk) throws IOException {
@@ -93,7 +93,7 @@ class PlantedBugsTest {
   void countingReportsOfAnOlderTermIsFound() {
     Mutant lenient =
         Mutant.of(Progress.class, "return Quorum.counts(term, leadTerm);", "return true;");
-    assertFound(14, lenient, "CommitIsOnMajority", "LeaderHasAllCommitted", "LogMatching");
+    assertFound(26, lenient, "CommitIsOnMajority", "LeaderHasAllCommitted", "LogMatching");
   }
 
   @Test
@@ -104,7 +104,7 @@ class PlantedBugsTest {
   @Test
   void answeringALinearizableReadAtOnceIsFound() {
     assertFound(
-        32,
+        39,
         settings ->
             settings
                 .with(SetSimulation.Feature.TWO_PRIMARIES)
