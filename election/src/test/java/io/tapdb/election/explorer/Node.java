@@ -190,11 +190,11 @@ final class Node {
 
   /** As primary, how many of its entries that member has. */
   int row(int member) {
-    return member == id ? log.length() : (rows >> ROW_BITS * member) & ((1 << ROW_BITS) - 1);
+    return member == id ? log.length() : (rows >> (ROW_BITS * member)) & ((1 << ROW_BITS) - 1);
   }
 
   void raiseRow(int member, int length) {
-    rows += Math.max(0, length - row(member)) << ROW_BITS * member;
+    rows += Math.max(0, length - row(member)) << (ROW_BITS * member);
   }
 
   /** Stands for all that it has about itself and that a later step can depend on. */
@@ -210,7 +210,7 @@ final class Node {
           .add(floor);
       boolean canGoBack = bounds.has(Bounds.Kind.CRASH) || bounds.has(Bounds.Kind.LOST_OPLOG);
       print.add(canGoBack || vote.term() == term ? vote.term() : -1).add(vote.isForgotten());
-      print.add(term).add(role.ordinal()).add(isReading).add(isRemoving);
+      print.add(term).add(role.name().hashCode()).add(isReading).add(isRemoving);
       print.add(bounds.reconfigurations() > 0 ? committed << ROW_BITS | committedBefore : 0);
       print.add(lesson == null ? -1 : lesson.term());
       fingerprint = print.add(lesson == null ? OpTime.NULL : lesson.floor()).bits();
