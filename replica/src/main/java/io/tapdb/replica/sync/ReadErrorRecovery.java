@@ -9,10 +9,7 @@ import io.tapdb.replica.data.PendingReopen;
  * primary its term. Confined to one executor.
  */
 record ReadErrorRecovery(
-    PlaneContext context,
-    DataPlaneQueue orders,
-    OplogServer source,
-    SecondarySide following) {
+    PlaneContext context, DataPlaneQueue orders, OplogServer source, SecondarySide following) {
 
   /**
    * Starts the recovery if it is due and the data plane is idle; polled often.
