@@ -136,7 +136,7 @@ final class ElectionMessages {
 
   void heartbeat(
       HostPort to, HeartbeatRequest request, long timeoutMillis, HeartbeatListener listener) {
-    peers.call(
+    peers.callUrgently(
         to,
         BsonDocuments.bytes(request.toBson()),
         timeoutMillis,
@@ -187,7 +187,7 @@ final class ElectionMessages {
         LOG_ASKS,
         "Requesting a vote",
         () -> of(to).put("term", request.term()).put("dryRun", request.dryRun()));
-    peers.call(
+    peers.callUrgently(
         to,
         BsonDocuments.bytes(effect.question().toBson()),
         effect.timeoutMillis(),
@@ -232,7 +232,7 @@ final class ElectionMessages {
   /** Asks a member to run for election at once; there is no need to wait for the answer. */
   void stepUp(HostPort to, int memberId) {
     Doc command = new DocWriter().put("replSetStepUp", 1).put("skipDryRun", true).build();
-    peers.call(
+    peers.callUrgently(
         to,
         command,
         STEP_UP_MILLIS,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.peer;
 
+import java.util.Optional;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
 import java.util.Set;
@@ -52,11 +53,26 @@ public interface Peers {
   }
 
   /**
-   * Sends a command to the {@code admin} database of another member.
+   * Sends a command to the {@code admin} database of another member. A transfer that moves is never
+   * given up: the time limit begins again whenever bytes of the reply arrive, or of a message
+   * behind which it waits.
    *
    * @param timeoutMillis time limit, including the time to connect
    */
   void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener);
+
+  /**
+   * The same for a heartbeat or a vote. It does not wait behind other calls and streams, and its
+   * time limit is fixed.
+   */
+  default void callUrgently(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    call(to, command, timeoutMillis, listener);
+  }
+
+  /** What has been measured of the line from that node; empty before the first connection. */
+  default Optional<Line> line(HostPort to) {
+    return Optional.empty();
+  }
 
   /**
    * Opens a stream to another member. Messages sent before it is established are buffered.

@@ -10,6 +10,9 @@ public interface StreamListener {
   /** Called for each message; the listener owns the bytes. */
   void message(byte[] bytes);
 
+  /** Called now and then while a message takes long to arrive, as long as its bytes move. */
+  default void arriving() {}
+
   /**
    * The other side closed the stream, or it broke; no call follows.
    *

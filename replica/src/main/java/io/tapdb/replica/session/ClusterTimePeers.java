@@ -6,10 +6,13 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -20,9 +23,23 @@ import java.util.function.Consumer;
 public record ClusterTimePeers(Peers peers, ClusterClock clock) implements Peers {
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    gossip(command, listener, (told, heard) -> peers.call(to, told, timeoutMillis, heard));
+  }
+
+  @Override
+  public void callUrgently(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    gossip(command, listener, (told, heard) -> peers.callUrgently(to, told, timeoutMillis, heard));
+  }
+
+  @Override
+  public Optional<Line> line(HostPort to) {
+    return peers.line(to);
+  }
+
+  private void gossip(Doc command, ReplyListener listener, BiConsumer<Doc, ReplyListener> send) {
     Doc reported = clock.forMessage();
     if (reported.isEmpty() || command.has(ClusterClock.FIELD)) {
-      peers.call(to, command, timeoutMillis, listener);
+      send.accept(command, listener);
       return;
     }
     Doc telling =
@@ -30,7 +47,7 @@ public record ClusterTimePeers(Peers peers, ClusterClock clock) implements Peers
             .copyAll(command)
             .copyAll(reported)
             .build();
-    peers.call(to, telling, timeoutMillis, new Hearing(listener));
+    send.accept(telling, new Hearing(listener));
   }
 
   /** Takes the cluster time from a reply before the reply is passed on. */

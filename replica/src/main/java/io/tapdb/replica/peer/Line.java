@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.tapdb.replica.peer;
+
+/**
+ * The network between this node and another, as the connections that this node has opened see it.
+ *
+ * @param roundTripNanos of a small message on an empty line
+ * @param bytesPerSecond what has arrived in the last seconds
+ * @param busy the share of those seconds in which a message was on its way here, from 0 to 1
+ * @param bytesIn all that has arrived, as the line has carried it
+ * @param bytesOut all that was sent
+ * @param bytesSaved what compression has kept off the line to here
+ */
+public record Line(
+    long roundTripNanos,
+    long bytesPerSecond,
+    double busy,
+    long bytesIn,
+    long bytesOut,
+    long bytesSaved) {}
