@@ -11,7 +11,7 @@
 
   <artifactId>tapdb-proto</artifactId>
   <name>TapDB proto</name>
-  <description>What both ends of a connection share: the .proto files with their generated code, PEM files for TLS, the probe for MongoDB, and suggestions for misspelt options.</description>
+  <description>What both ends of a connection share: the .proto files with their generated code, PEM files for TLS, the probe for MongoDB, suggestions for misspelt options, and the rule for giving up a transfer.</description>
 
   <dependencies>
     <dependency>
