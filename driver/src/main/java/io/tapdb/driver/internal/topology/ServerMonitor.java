@@ -161,12 +161,11 @@ final class ServerMonitor {
             reply -> new Received(HelloReader.read(reply), System.nanoTime()),
             true);
     question = asked;
-    Future<?> limit =
-        timer.schedule(() -> asked.cancel(true), limitMillis(), TimeUnit.MILLISECONDS);
+    CheckLimit limit = limit(asked);
     var unused =
         asked.whenCompleteAsync(
             (received, failure) -> {
-              limit.cancel(false);
+              limit.end();
               answered(asked, received, failure);
             },
             timer);
@@ -186,6 +185,11 @@ final class ServerMonitor {
     askIn(HEAD_START_NANOS);
     soon = true;
     return true;
+  }
+
+  private CheckLimit limit(PendingCall<?> check) {
+    int gapMillis = settings.link().connectTimeoutMillis();
+    return CheckLimit.start(timer, link.silence(), limitMillis(), gapMillis, check);
   }
 
   private long limitMillis() {
@@ -287,12 +291,11 @@ final class ServerMonitor {
             Request.of("admin", CommandWriter.of("hello").finish()).pinnedTo(link),
             reply -> System.nanoTime() - start,
             true);
-    Future<?> limit =
-        timer.schedule(() -> asked.cancel(true), limitMillis(), TimeUnit.MILLISECONDS);
+    CheckLimit limit = limit(asked);
     var unused =
         asked.whenCompleteAsync(
             (nanos, failure) -> {
-              limit.cancel(false);
+              limit.end();
               if (failure == null && !stopped) {
                 roundTrip.add(nanos);
                 topology.measured(link, roundTrip.averageNanos());

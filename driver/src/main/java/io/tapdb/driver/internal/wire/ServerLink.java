@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.tapdb.driver.TapNetworkException;
+import io.tapdb.proto.silence.Silence;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -29,6 +30,7 @@ public final class ServerLink implements AutoCloseable {
   private final HostAddress host;
   private final LinkListener listener;
   private final MethodDescriptor<SentMessage, Reply> method = SessionMethod.on(this);
+  private final Silence silence = new Silence(System::nanoTime);
   private final ManagedChannel channel;
   private final SessionStream[] streams;
   private final SessionStream hellos;
@@ -50,6 +52,7 @@ public final class ServerLink implements AutoCloseable {
             .maxInboundMessageSize(MAX_REPLY_BYTES)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings.connectTimeoutMillis())
             .withOption(ChannelOption.TCP_NODELAY, true)
+            .withOption(ChannelOption.RECVBUF_ALLOCATOR, new NotedReads(silence))
             // without keepalive, a silent server would block its callers for ever
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -76,6 +79,11 @@ public final class ServerLink implements AutoCloseable {
   /** The server's address. */
   public HostAddress host() {
     return host;
+  }
+
+  /** Since when no byte has come from the server, which also sends some while it takes many. */
+  public Silence silence() {
+    return silence;
   }
 
   ManagedChannel channel() {
