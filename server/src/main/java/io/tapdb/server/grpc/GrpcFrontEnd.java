@@ -77,8 +77,8 @@ public final class GrpcFrontEnd implements AutoCloseable {
             .maxInboundMessageSize(limits.messageBytes() + ENVELOPE_BYTES)
             .flowControlWindow(PacedFlowController.FIRST_WINDOW_BYTES)
             .maxConcurrentCallsPerConnection(limits.connectionCalls())
-            // closes connections of dead peers
-            .keepAliveTime(5, TimeUnit.MINUTES)
+            // SignsOfLife closes the connections of dead peers
+            .keepAliveTime(Long.MAX_VALUE, TimeUnit.NANOSECONDS)
             .permitKeepAliveWithoutCalls(true)
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .addTransportFilter(callers)

@@ -143,6 +143,11 @@ final class InboundStream {
     return needsLogin;
   }
 
+  /** Whether a long message has begun to arrive and is not complete. */
+  boolean isWithinLongMessage() {
+    return received < messageEnd && messageEnd - messageStart > Arrival.SHORT_BYTES;
+  }
+
   /** Bytes that gRPC has consumed. */
   long consumed() {
     return taken;

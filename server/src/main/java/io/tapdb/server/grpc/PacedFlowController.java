@@ -46,6 +46,7 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   private final Http2Connection.PropertyKey key;
   private final Caller caller;
   private final CallPacer pacer;
+  private final SignsOfLife signs;
 
   /** Bytes of all streams that gRPC has not read yet. */
   private long unread;
@@ -54,7 +55,9 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   private boolean paused;
   private boolean looksAgain;
 
-  private PacedFlowController(Channel channel, Http2Connection connection, Caller caller) {
+  private PacedFlowController(
+      Channel channel, Http2Connection connection, Caller caller, SignsOfLife signs) {
+    this.signs = signs;
     this.caller = caller;
     this.channel = channel;
     this.wholeConnection = connection.connectionStream();
@@ -67,11 +70,12 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
   static void of(Channel channel, Caller caller) {
     ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
     Http2Connection connection = ((Http2ConnectionHandler) http2.handler()).connection();
-    PacedFlowController window = new PacedFlowController(channel, connection, caller);
+    SignsOfLife signs = new SignsOfLife(http2);
+    PacedFlowController window = new PacedFlowController(channel, connection, caller, signs);
     connection.addListener(window);
     connection.local().flowController(window);
     channel.pipeline().addFirst(window.new ReadGate()).addBefore(http2.name(), null, window.pacer);
-    channel.pipeline().addFirst(new PacedClose(http2, caller));
+    channel.pipeline().addFirst(signs).addFirst(new PacedClose(http2, caller));
     caller.memory().open();
     channel.closeFuture().addListener(closed -> caller.memory().close());
   }
@@ -133,6 +137,9 @@ final class PacedFlowController extends Http2ConnectionAdapter implements Http2L
     unread += data.readableBytes() + padding;
     if (caller.isLimited() && (state.needsLogin() || unread > UNREAD_BEFORE_LOGIN)) {
       throw refusal();
+    }
+    if (state.isWithinLongMessage()) {
+      signs.receiving();
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.port;
 
+import io.tapdb.proto.silence.Silence;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -12,18 +13,19 @@ final class Progress {
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int STEP_BYTES = 64 * 1024;
 
-  private final LongSupplier nanos;
+  private final Silence silence;
+  private final long begunNanos;
   private int sinceStep;
-  private volatile long stepNanos;
 
   Progress(LongSupplier nanos) {
-    this.nanos = nanos;
+    this.silence = new Silence(nanos);
+    this.begunNanos = nanos.getAsLong();
   }
 
   /** Called when the client begins to be waited for. */
   void restart() {
     sinceStep = 0;
-    stepNanos = nanos.getAsLong();
+    silence.moved();
   }
 
   void add(int bytes) {
@@ -38,6 +40,6 @@ final class Progress {
   }
 
   boolean hasStalledFor(long timeoutNanos) {
-    return nanos.getAsLong() - stepNanos > timeoutNanos;
+    return silence.leftNanos(begunNanos, timeoutNanos) < 0;
   }
 }
