@@ -253,7 +253,8 @@ public final class BackupRun {
     done = 0;
     shared = 0;
     listener.opened(opened.description());
-    fetch = new FileFetch(ports, calls, source, opened, new FetchPace(fullSpeed), new Fetching());
+    FetchPace pace = new FetchPace(fullSpeed, calls.roundTripNanos(source));
+    fetch = new FileFetch(ports, calls, source, opened, pace, new Fetching());
     fetch.start(previous, sound);
   }
 

@@ -3,6 +3,7 @@ package io.tapdb.backup.client;
 
 import io.tapdb.backup.source.BackupManifest;
 import io.tapdb.backup.source.BackupRequests;
+import io.tapdb.backup.source.LogBatch;
 import io.tapdb.backup.source.StoredFile;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
@@ -43,9 +44,6 @@ final class FileFetch implements Closeable {
 
   /** A slow disk reads 10 MB a second. */
   private static final long BYTES_PER_MILLI = 10_000;
-
-  /** The source releases a backup that nobody asks for in ten minutes. */
-  private static final long KEEP_MILLIS = 60_000;
 
   /** Receives progress and the end. */
   interface Listener {
@@ -98,6 +96,7 @@ final class FileFetch implements Closeable {
   private final SourceCalls calls;
   private final HostPort source;
   private final BackupRequests.Opened opened;
+  private final SourceHold hold;
   private final FetchPace pace;
   private final Listener listener;
   private final List<StoredFile> stored = new ArrayList<>();
@@ -112,7 +111,6 @@ final class FileFetch implements Closeable {
   private Set<StoredFile> sound = new HashSet<>();
   private boolean fetching;
   private boolean pausing;
-  private boolean keeping;
   private DamagedFileException damaged;
   private IOException unreadable;
   private long askedBytes;
@@ -134,6 +132,7 @@ final class FileFetch implements Closeable {
     this.calls = calls;
     this.source = source;
     this.opened = opened;
+    this.hold = new SourceHold(calls, source, opened);
     this.listener = listener;
   }
 
@@ -145,6 +144,7 @@ final class FileFetch implements Closeable {
    */
   void start(BackupManifest previous, Set<StoredFile> verified) throws IOException {
     sound = verified;
+    hold.keep();
     disk.settle();
     Collection<BackupDisk.Listed> listed = directory.files().values();
     listed.stream()
@@ -170,7 +170,7 @@ final class FileFetch implements Closeable {
     }
     if (wanted.end().entry().isAfter(wanted.baseAt())) {
       writing = new StoringFile(disk.draft());
-      fetchLog(wanted.baseAt());
+      fetchLog(wanted.baseAt(), BackupRequests.BATCH_BYTES);
     } else {
       compare();
     }
@@ -229,38 +229,36 @@ final class FileFetch implements Closeable {
   }
 
   private void verified() throws IOException {
-    if (fetching && !pausing) {
+    if (fetching) {
       fetch();
     }
   }
 
-  /** Shows the source that the tool is alive while it only verifies. */
-  private void keepOpen() {
-    Doc nothing = BackupRequests.read(opened.id(), opened.description().files().getFirst(), 0, 0);
-    calls.tell(source, nothing, SourceCalls.ANSWER_MILLIS, () -> {});
-    calls.later(KEEP_MILLIS, this::keepOpen);
-  }
-
-  private void fetchLog(OpTime after) {
+  private void fetchLog(OpTime after, int batchBytes) {
     OpTime end = opened.description().end().entry();
-    calls.ask(
-        source,
-        BackupRequests.log(after, end),
-        SourceCalls.ANSWER_MILLIS,
+    long askedNanos = clock.nanos();
+    hold.ask(
+        BackupRequests.log(after, end, batchBytes),
         reply -> {
           BackupRequests.Entries entries = BackupRequests.Entries.read(reply, after);
           if (entries == null || entries.batch().isEmpty()) {
             calls.breakOff(0, source + " did not send the oplog after " + after);
             return;
           }
-          byte[] bytes = entries.batch().encode();
+          LogBatch batch = entries.batch();
+          boolean isLast = batch.last().equals(end);
+          if (!isLast) {
+            // the next batch travels while this one is stored
+            long took = clock.nanos() - askedNanos;
+            fetchLog(
+                batch.last(), BatchSize.after(batch.bytes(), took, calls.roundTripNanos(source)));
+          }
+          byte[] bytes = batch.encode();
           writing.write(bytes, 0, bytes.length);
           listener.moved(0, bytes.length);
-          if (entries.batch().last().equals(end)) {
+          if (isLast) {
             finish(StoredFile.LOG, "entries");
             compare();
-          } else {
-            fetchLog(entries.batch().last());
           }
         });
   }
@@ -289,7 +287,6 @@ final class FileFetch implements Closeable {
 
   private void fetch() throws IOException {
     fetching = true;
-    pausing = false;
     if (unreadable != null) {
       throw unreadable;
     }
@@ -297,7 +294,7 @@ final class FileFetch implements Closeable {
       listener.damaged(damaged);
       return;
     }
-    while (!toFetch.isEmpty() && pace.hasRoom(asked.size(), askedBytes)) {
+    while (!toFetch.isEmpty() && pace.hasRoom(asked.size(), askedBytes) && !pauses()) {
       Chunk chunk = new Chunk(toFetch.element(), nextOffset);
       nextOffset = chunk.isLast() ? 0 : nextOffset + chunk.bytes;
       if (chunk.isLast()) {
@@ -306,19 +303,30 @@ final class FileFetch implements Closeable {
       asked.add(chunk);
       askedBytes += chunk.bytes;
       chunk.askedNanos = clock.nanos();
-      calls.ask(
-          source,
+      pace.asked(chunk.bytes, chunk.askedNanos);
+      hold.ask(
           BackupRequests.read(opened.id(), chunk.file, chunk.offset, chunk.bytes),
-          SourceCalls.ANSWER_MILLIS,
           reply -> arrived(chunk, reply));
     }
-    if (asked.isEmpty() && checks.areDone()) {
+    if (toFetch.isEmpty() && asked.isEmpty() && checks.areDone()) {
       stored.sort(Comparator.comparing(StoredFile::storedName));
       listener.fetched(stored);
-    } else if (asked.isEmpty() && !keeping) {
-      keeping = true;
-      calls.later(KEEP_MILLIS, this::keepOpen);
     }
+  }
+
+  /** Whether the next request has to wait; fetching then goes on by itself. */
+  private boolean pauses() {
+    long pause = pace.pauseMillis(clock.nanos());
+    if (pause > 0 && !pausing) {
+      pausing = true;
+      calls.later(
+          pause,
+          () -> {
+            pausing = false;
+            fetch();
+          });
+    }
+    return pausing;
   }
 
   private void arrived(Chunk chunk, Doc reply) throws IOException {
@@ -333,13 +341,8 @@ final class FileFetch implements Closeable {
       write(asked.remove());
     }
     boolean busy = reply.get(BackupRequests.BUSY).sameBytes(Value.TRUE);
-    long pause = pace.arrived(chunk.bytes, clock.nanos() - chunk.askedNanos, busy);
-    if (pause > 0 && asked.isEmpty() && !toFetch.isEmpty()) {
-      pausing = true;
-      calls.later(pause, this::fetch);
-    } else {
-      fetch();
-    }
+    pace.arrived(chunk.bytes, chunk.askedNanos, clock.nanos(), busy);
+    fetch();
   }
 
   private void write(Chunk chunk) throws IOException {

@@ -224,14 +224,22 @@ public final class OplogArchiver {
   }
 
   private void poll(HostPort source) {
-    calls.ask(
-        source,
-        BackupRequests.follow(log.at(), history),
-        SourceCalls.ANSWER_MILLIS,
-        reply -> received(source, BackupRequests.Entries.read(reply, log.at())));
+    poll(source, log.at(), BackupRequests.BATCH_BYTES);
   }
 
-  private void received(HostPort source, BackupRequests.Entries entries) throws IOException {
+  private void poll(HostPort source, OpTime after, int bytes) {
+    long asked = ports.clock().nanos();
+    calls.ask(
+        source,
+        BackupRequests.follow(after, history, bytes),
+        SourceCalls.ANSWER_MILLIS,
+        reply ->
+            received(
+                source, BackupRequests.Entries.read(reply, after), ports.clock().nanos() - asked));
+  }
+
+  private void received(HostPort source, BackupRequests.Entries entries, long tookNanos)
+      throws IOException {
     if (entries == null) {
       calls.breakOff(0, "entries from " + source + " are damaged");
       return;
@@ -242,14 +250,20 @@ public final class OplogArchiver {
       listener.following(source);
     }
     LogBatch batch = entries.batch();
+    if (entries.more()) {
+      // the next batch travels while this one is stored
+      long roundTrip = calls.roundTripNanos(source);
+      poll(source, batch.last(), BatchSize.after(batch.bytes(), tookNanos, roundTrip));
+    }
     if (!batch.isEmpty() || batch.millis() >= storedMillis + IDLE_MILLIS || wentBack(batch)) {
       sender = source;
       sendSpans();
       store(batch);
     }
     if (entries.more()) {
-      poll(source);
-    } else if ((choice.prefersPrimary() && !entries.primary())
+      return;
+    }
+    if ((choice.prefersPrimary() && !entries.primary())
         || ports.clock().nanos() - movedNanos > STALE_NANOS) {
       calls.later(IDLE_MILLIS, this::connect);
     } else {

@@ -6,6 +6,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.sync.PeerCalls;
 import io.tapdb.replica.sync.SourceDamage;
 import java.io.IOException;
@@ -17,7 +18,9 @@ import java.util.function.Consumer;
  * to the loop.
  */
 final class SourceCalls {
+  /** Like all limits of {@code Peers}, it counts only while no bytes arrive. */
   static final long ANSWER_MILLIS = 30_000;
+
   private static final long HELLO_MILLIS = 10_000;
 
   /** Work that uses the backup directory. */
@@ -110,6 +113,11 @@ final class SourceCalls {
             then.run();
           }
         });
+  }
+
+  /** The round trip to a source; 0 if it is not known. */
+  long roundTripNanos(HostPort source) {
+    return ports.peers().line(source).map(Line::roundTripNanos).orElse(0L);
   }
 
   void later(long millis, Step step) {

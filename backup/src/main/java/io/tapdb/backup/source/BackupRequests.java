@@ -42,6 +42,13 @@ public final class BackupRequests {
   /** The largest chunk of a file. */
   public static final int MAX_BYTES = 8 << 20;
 
+  /** The usual size of a batch of entries, and the only one up to version 0.9.0. */
+  public static final int BATCH_BYTES = 4 << 20;
+
+  /** The largest batch of entries that this process sends or asks for; it holds a few copies. */
+  public static final int MAX_BATCH_BYTES =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 24, BATCH_BYTES, 15 << 20);
+
   private static final String DATA = "data";
   private static final int BINARY_HEADER = 5;
 
@@ -103,13 +110,17 @@ public final class BackupRequests {
   }
 
   /** Asks for the committed entries after one and up to another. */
-  public static Doc log(OpTime after, OpTime upTo) {
-    return OpTimeField.put(OpTimeField.put(command(), LOG, after), UP_TO, upTo).build();
+  public static Doc log(OpTime after, OpTime upTo, int bytes) {
+    return OpTimeField.put(entries(after, bytes), UP_TO, upTo).build();
   }
 
   /** Asks for the committed entries after one, if the source has that history. */
-  public static Doc follow(OpTime after, String history) {
-    return OpTimeField.put(command(), LOG, after).put(HISTORY, history).build();
+  public static Doc follow(OpTime after, String history, int bytes) {
+    return entries(after, bytes).put(HISTORY, history).build();
+  }
+
+  private static DocWriter entries(OpTime after, int bytes) {
+    return OpTimeField.put(command(), LOG, after).put(BYTES, bytes);
   }
 
   /** Says that all entries up to a time are durable. Version 0.7.0 refuses the field. */

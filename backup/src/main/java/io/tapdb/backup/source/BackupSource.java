@@ -317,14 +317,16 @@ public final class BackupSource {
    *
    * @param upTo the last one that is wanted, null for any
    * @param history the one that the entries must belong to, empty for any
+   * @param bytes how many are wanted; a batch has its own bounds
    */
-  public DocWriter log(OpTime after, OpTime upTo, String history) throws IOException {
+  public DocWriter log(OpTime after, OpTime upTo, String history, long bytes) throws IOException {
     if (!history.isEmpty() && !history.equals(log.history())) {
       throw new TapdbException(
           ErrorCode.INCONSISTENT_REPLICA_SET_NAMES,
           "the backups in the directory are of another set or node" + BackupRequests.OWN_DIRECTORY);
     }
-    return log.after(after, upTo).fields();
+    int maxBytes = Math.clamp(bytes, BackupRequests.BATCH_BYTES, BackupRequests.MAX_BATCH_BYTES);
+    return log.after(after, maxBytes, upTo).fields();
   }
 
   private synchronized OpenBackup find(long id) {

@@ -19,8 +19,6 @@ import java.util.List;
 
 /** The part of a node's oplog that can never be rolled back. Used inside {@link NodeData#use}. */
 final class CommittedLog {
-  private static final int BATCH_BYTES = 4 << 20;
-
   private final NodeData data;
   private final Membership member;
   private final NodeClock clock;
@@ -80,10 +78,11 @@ final class CommittedLog {
   /**
    * The entries after one, as many as fit into a batch.
    *
+   * @param maxBytes the size of the batch, unless its first entry is larger
    * @param upTo the last one that is wanted, null for any
    * @throws TapdbException if this oplog does not have that entry, and never will
    */
-  BackupRequests.Entries after(OpTime after, OpTime upTo) throws IOException {
+  BackupRequests.Entries after(OpTime after, int maxBytes, OpTime upTo) throws IOException {
     OpTime committed = end();
     OpTime end = upTo == null || upTo.isAfter(committed) ? committed : upTo;
     List<byte[]> found = new ArrayList<>();
@@ -97,7 +96,7 @@ final class CommittedLog {
         OplogCursor cursor = log.after(after);
         checkKept(log, after);
         while (end.isAfter(last) && cursor.next() && !cursor.opTime().isAfter(end)) {
-          if (bytes > 0 && bytes + cursor.entryBytes() > BATCH_BYTES) {
+          if (bytes > 0 && bytes + cursor.entryBytes() > maxBytes) {
             break;
           }
           found.add(cursor.entry());

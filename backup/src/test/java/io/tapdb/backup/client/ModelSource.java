@@ -30,6 +30,8 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -63,6 +65,15 @@ final class ModelSource {
 
   long reportedLoss;
 
+  /** How long a request is on the line, and whether it is lost there. */
+  ToLongFunction<Doc> takesMillis = request -> request.has("history") ? pollMillis : 100;
+
+  Predicate<Doc> isLost = request -> false;
+
+  /** How many backups it has opened. */
+  int opened;
+
+  private long usedAt;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<OpTime, Integer> counts = new HashMap<>(Map.of(OpTime.NULL, 0));
   private final PriorityQueue<Task> tasks =
@@ -127,6 +138,7 @@ final class ModelSource {
   private DocWriter answer(Doc request) {
     DocWriter reply = new DocWriter().put("ok", 1.0);
     if (request.has("open")) {
+      opened++;
       return reply.put("id", 1L).copyAll(checkpoint().fields()).put("details", Doc.EMPTY);
     } else if (request.has("read")) {
       return withData(reply, table(request));
@@ -248,9 +260,22 @@ final class ModelSource {
 
     @Override
     public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+      // like a node, it releases a backup that nobody has asked for in ten minutes
+      boolean released = command.has("read") && now - usedAt > 10 * MINUTE;
+      if (command.has("open") || command.has("checksum") || (command.has("read") && !released)) {
+        usedAt = now;
+      }
       schedule(
-          command.has("history") ? pollMillis : 100,
-          () -> listener.replied(answer(command).build()));
+          takesMillis.applyAsLong(command),
+          () -> {
+            if (isLost.test(command)) {
+              listener.failed("the connection broke");
+            } else if (released) {
+              listener.replied(new DocWriter().put("ok", 0.0).put("code", 43).build());
+            } else {
+              listener.replied(answer(command).build());
+            }
+          });
     }
 
     @Override

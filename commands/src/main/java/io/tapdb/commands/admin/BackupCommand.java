@@ -80,7 +80,8 @@ public final class BackupCommand extends Command {
           arguments.has(BackupRequests.UP_TO) ? opTime(arguments, BackupRequests.UP_TO) : null,
           arguments.has(BackupRequests.HISTORY)
               ? arguments.requiredString(BackupRequests.HISTORY)
-              : "");
+              : "",
+          arguments.count(BackupRequests.BYTES, 0));
     }
     if (arguments.has(BackupRequests.CLOSE)) {
       long id = arguments.number(BackupRequests.CLOSE, 0);
