@@ -5,6 +5,7 @@ import io.tapdb.document.bson.BsonCheck;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.proto.silence.Silence;
 import io.tapdb.server.peer.MemberSecurity;
 import io.tapdb.server.peer.RemoteLogin;
 import java.io.BufferedOutputStream;
@@ -21,7 +22,7 @@ import java.util.List;
 
 /**
  * A connection in MongoDB's wire protocol, without TLS, on which one thread runs one command at a
- * time. It has no timeout: another thread ends a wait by closing it.
+ * time. It has no timeout: it notes when bytes move, and another thread ends a wait by closing it.
  */
 final class BlockingConnection implements Closeable {
   private static final int OP_MSG = 2013;
@@ -33,10 +34,16 @@ final class BlockingConnection implements Closeable {
   private static final int MAX_BYTES = 64 << 20;
   private static final int CONNECT_MILLIS = 2000;
   private static final int NESTING = 200;
+  private static final int WRITE_BYTES = 128 << 10;
   private static final Doc ON_ADMIN = new DocWriter().put("$db", "admin").build();
 
   private final Socket socket = new Socket(Proxy.NO_PROXY);
+  private final Silence silence;
   private int requests;
+
+  BlockingConnection(Silence silence) {
+    this.silence = silence;
+  }
 
   /**
    * Connects and logs in.
@@ -89,16 +96,31 @@ final class BlockingConnection implements Closeable {
     OutputStream out = new BufferedOutputStream(socket.getOutputStream());
     out.write(head);
     for (Doc part : List.of(first, second)) {
-      out.write(part.bytes(), part.offset() + Integer.BYTES, part.length() - MIN_BYTES);
+      write(out, part.bytes(), part.offset() + Integer.BYTES, part.length() - MIN_BYTES);
     }
     out.write(0);
     out.flush();
   }
 
+  /** The kernel takes a short request also on a dead line, so that is no movement. */
+  private void write(OutputStream out, byte[] bytes, int from, int length) throws IOException {
+    for (int done = 0; done < length; done += WRITE_BYTES) {
+      if (done > 0) {
+        silence.moved();
+      }
+      out.write(bytes, from + done, Math.min(WRITE_BYTES, length - done));
+    }
+  }
+
   private byte[] read(int length) throws IOException {
     byte[] bytes = new byte[length];
-    if (socket.getInputStream().readNBytes(bytes, 0, length) < length) {
-      throw new EOFException("the other end closed the connection");
+    for (int done = 0; done < length; ) {
+      int read = socket.getInputStream().read(bytes, done, length - done);
+      if (read < 0) {
+        throw new EOFException("the other end closed the connection");
+      }
+      silence.moved();
+      done += read;
     }
     return bytes;
   }

@@ -6,12 +6,15 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.proto.silence.Silence;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.server.peer.CallsOnly;
 import io.tapdb.server.peer.RemoteLogin;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +28,8 @@ import java.util.function.Predicate;
  * Makes a tool's calls that carry data on blocking connections of their own, and leaves all others
  * to the usual peers. In a process that runs for seconds, gRPC is mostly interpreted, and costs
  * more than the bytes do. If such a connection fails, the usual peers repeat the call and take over
- * for that node: they get through where only HTTP/2 does, and can say what is wrong. Not for TLS.
+ * for that node: they get through where only HTTP/2 does, and can say what is wrong. A call's time
+ * limit counts only while no byte moves on any of the connections to its node. Not for TLS.
  * Thread-safe.
  */
 final class BulkPeers extends CallsOnly implements AutoCloseable {
@@ -40,6 +44,7 @@ final class BulkPeers extends CallsOnly implements AutoCloseable {
   private final Predicate<Doc> isBulk;
   private final Set<BlockingConnection> open = ConcurrentHashMap.newKeySet();
   private final Map<HostPort, Deque<BlockingConnection>> idle = new ConcurrentHashMap<>();
+  private final Map<HostPort, Silence> silences = new ConcurrentHashMap<>();
   private final Set<HostPort> failed = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
@@ -58,22 +63,51 @@ final class BulkPeers extends CallsOnly implements AutoCloseable {
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
     if (isBulk.test(command) && !failed.contains(to)) {
-      long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-      THREADS.execute(() -> callBy(deadline, to, command, listener));
+      Silence silence = silences.computeIfAbsent(to, any -> new Silence(System::nanoTime));
+      Limit limit =
+          new Limit(silence, System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+      THREADS.execute(() -> callWithin(limit, to, command, listener));
     } else {
       usual.call(to, command, timeoutMillis, listener);
     }
   }
 
-  private void callBy(long deadline, HostPort to, Doc command, ReplyListener listener) {
+  @Override
+  public Optional<Line> line(HostPort to) {
+    return usual.line(to);
+  }
+
+  private record Limit(Silence silence, long begunNanos, long nanos) {
+    long leftNanos() {
+      return silence.leftNanos(begunNanos, nanos);
+    }
+  }
+
+  /** Closes a connection when the limit of its call is over, unless the call has ended by then. */
+  private static void watch(Limit limit, CompletableFuture<Void> ended, Runnable close) {
+    var unused =
+        ended
+            .copy()
+            .orTimeout(limit.leftNanos(), TimeUnit.NANOSECONDS)
+            .whenComplete(
+                (inTime, late) -> {
+                  if (late != null && limit.leftNanos() > 0) {
+                    watch(limit, ended, close);
+                  } else if (late != null) {
+                    close.run();
+                  }
+                });
+  }
+
+  private void callWithin(Limit limit, HostPort to, Doc command, ReplyListener listener) {
     Doc reply;
     try {
-      reply = run(to, command, deadline);
+      reply = run(to, command, limit);
     } catch (IOException | TapdbException broken) {
       failed.add(to);
       reply = null;
     }
-    long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+    long left = TimeUnit.NANOSECONDS.toMillis(limit.leftNanos());
     if (reply != null && !reply.get("code").sameBytes(DROPPED) && !hasExpired(reply)) {
       listener.replied(reply);
     } else if (closed || left <= 0) {
@@ -87,20 +121,13 @@ final class BulkPeers extends CallsOnly implements AutoCloseable {
     return login != null && login.hasExpiredBy(reply);
   }
 
-  private Doc run(HostPort to, Doc command, long deadline) throws IOException {
+  private Doc run(HostPort to, Doc command, Limit limit) throws IOException {
     Deque<BlockingConnection> free = idle.computeIfAbsent(to, any -> new ConcurrentLinkedDeque<>());
     BlockingConnection reused = free.poll();
-    BlockingConnection connection = reused == null ? new BlockingConnection() : reused;
+    BlockingConnection connection =
+        reused == null ? new BlockingConnection(limit.silence()) : reused;
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    var unused =
-        ended
-            .orTimeout(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-            .whenComplete(
-                (inTime, late) -> {
-                  if (late != null) {
-                    connection.close();
-                  }
-                });
+    watch(limit, ended, connection::close);
     try {
       if (reused == null) {
         open.add(connection);

@@ -26,6 +26,9 @@ public final class Remote {
   private static final String OIDC = "MONGODB-OIDC";
   private static final String PROPERTIES = "authMechanismProperties";
 
+  /** Many shorter chunks are in flight at once, and are not worth a connection each. */
+  private static final int MIN_BULK_BYTES = 256 << 10;
+
   /** The options of a URI that are used, or are about requests that these tools do not make. */
   private static final Pattern KNOWN =
       Pattern.compile(
@@ -104,7 +107,9 @@ public final class Remote {
   }
 
   private static boolean carriesData(Doc command) {
-    return BackupRequests.isRead(command) || SetEndpoint.carriesRounds(command);
+    return (BackupRequests.isRead(command)
+            && command.get(BackupRequests.BYTES).int32() >= MIN_BULK_BYTES)
+        || SetEndpoint.carriesRounds(command);
   }
 
   private void warn(String line) {

@@ -17,6 +17,8 @@ import io.tapdb.server.RunningServer;
 import io.tapdb.server.config.SecuritySetting;
 import io.tapdb.server.peer.CallsOnly;
 import io.tapdb.server.peer.RemoteLogin;
+import io.tapdb.testkit.NarrowLine;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,6 +28,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +115,58 @@ class BulkPeersTest {
     try (ServerSocket frozen = listen();
         BulkPeers peers = peers(null)) {
       assertThat(failure(call(peers, frozen.getLocalPort(), large, 200))).endsWith("in time");
+    }
+  }
+
+  /** Answers one request, of any length, with that document. */
+  private static void answer(ServerSocket node, Doc body) throws IOException {
+    ByteBuffer reply = ByteBuffer.allocate(21 + body.length()).order(ByteOrder.LITTLE_ENDIAN);
+    reply.putInt(reply.capacity()).putInt(7).putInt(1).putInt(2013).putInt(0).put((byte) 0);
+    try (Socket connection = node.accept()) {
+      DataInputStream in = new DataInputStream(connection.getInputStream());
+      in.skipNBytes(Integer.reverseBytes(in.readInt()) - Integer.BYTES);
+      connection.getOutputStream().write(reply.put(body.toByteArray()).array());
+    }
+  }
+
+  private static Doc padded(int bytes) {
+    return new DocWriter().copyAll(READ).put("x", Value.binary(0, new byte[bytes])).build();
+  }
+
+  @Test
+  @Tag("full")
+  void aReplyThatMovesOutlastsTheTimeout() throws IOException {
+    Doc large = padded(1_000_000);
+    try (ServerSocket node = listen();
+        NarrowLine line = new NarrowLine(node.getLocalPort(), 250_000, 2_000_000);
+        BulkPeers peers = peers(null)) {
+      CompletableFuture<Doc> reply = call(peers, line.port(), READ, 2000);
+      answer(node, large);
+      assertThat(reply.join().length()).isEqualTo(large.length());
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void soDoesARequest() throws IOException {
+    try (ServerSocket node = listen();
+        NarrowLine line = new NarrowLine(node.getLocalPort(), 10_000_000, 0);
+        BulkPeers peers = peers(null)) {
+      CompletableFuture<Doc> reply = call(peers, line.port(), padded(60_000_000), 5000);
+      answer(node, READ);
+      assertThat(reply.join().length()).isEqualTo(READ.length());
+    }
+  }
+
+  @Test
+  void aReplyThatStopsHalfwayIsGivenUp() throws IOException {
+    try (ServerSocket node = listen();
+        BulkPeers peers = peers(null)) {
+      CompletableFuture<Doc> reply = call(peers, node.getLocalPort(), READ, 1000);
+      try (Socket connection = node.accept()) {
+        connection.getOutputStream().write(new byte[10]);
+        assertThat(failure(reply)).endsWith("in time");
+      }
     }
   }
 
