@@ -42,7 +42,6 @@ final class ChunkQueue {
     }
   }
 
-  private final int chunkBytes;
   private final Deque<File> unbegun = new ArrayDeque<>();
   private final Deque<Chunk> returned = new ArrayDeque<>();
   private final Map<String, Long> lengths = new HashMap<>();
@@ -61,8 +60,7 @@ final class ChunkQueue {
    *
    * @param have how many bytes of a file exist already, from its beginning
    */
-  ChunkQueue(List<File> files, ToLongFunction<String> have, int chunkBytes) {
-    this.chunkBytes = chunkBytes;
+  ChunkQueue(List<File> files, ToLongFunction<String> have) {
     this.files = files.size();
     this.bytes = files.stream().mapToLong(File::bytes).sum();
     for (File file : files) {
@@ -79,8 +77,8 @@ final class ChunkQueue {
     this.bytesKept = bytesDone;
   }
 
-  /** The next chunk to request, or null if there is none at the moment. */
-  Chunk poll() {
+  /** The next chunk to request, of that size if it is new; null if there is none at the moment. */
+  Chunk poll(int chunkBytes) {
     if (!returned.isEmpty()) {
       return returned.poll();
     }
@@ -92,10 +90,10 @@ final class ChunkQueue {
       begun.add(new Reading(file, passedOn.get(file.name())));
     }
     Reading turn = begun.poll();
-    return turn == null ? null : next(turn);
+    return turn == null ? null : next(turn, chunkBytes);
   }
 
-  private Chunk next(Reading turn) {
+  private Chunk next(Reading turn, int chunkBytes) {
     long left = turn.file.bytes() - turn.next;
     Chunk chunk = new Chunk(turn.file.name(), turn.next, (int) Math.min(chunkBytes, left));
     turn.next += chunk.bytes();

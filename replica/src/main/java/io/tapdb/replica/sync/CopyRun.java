@@ -62,7 +62,6 @@ final class CopyRun {
   private final HostPort source;
   private final CheckpointRequests.Opened opened;
   private final StableStoreImport target;
-  private final int chunkBytes;
   private final NodeClock clock;
   private final CopyWindow window;
   private final CopyCheck check;
@@ -95,9 +94,8 @@ final class CopyRun {
     this.source = source;
     this.opened = opened;
     this.target = target;
-    this.chunkBytes = chunkBytes;
     this.clock = context.ports().clock();
-    this.window = new CopyWindow(context.data().heapBytes(), chunkBytes);
+    this.window = context.copyWindow(source, chunkBytes);
     this.check = new CopyCheck(calls, source, opened, target);
     this.checks = new FileChecks(loop, this::verified);
     for (ChunkQueue.File file : opened.files()) {
@@ -154,7 +152,7 @@ final class CopyRun {
     @Override
     public void checked() {
       if (mine == round) {
-        queue = new ChunkQueue(opened.files(), check::kept, chunkBytes);
+        queue = new ChunkQueue(opened.files(), check::kept);
         opened.files().forEach(file -> verifyIfComplete(file.name(), check.kept(file.name())));
         listener.moved();
         goOn();
@@ -215,8 +213,8 @@ final class CopyRun {
       listener.copied();
       return;
     }
-    while (asked.size() < window.chunks()) {
-      ChunkQueue.Chunk chunk = queue.poll();
+    while (window.hasRoom(asked)) {
+      ChunkQueue.Chunk chunk = queue.poll(window.chunkBytes());
       if (chunk == null) {
         return;
       }

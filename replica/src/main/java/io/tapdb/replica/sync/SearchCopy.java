@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * Confined to the {@link SyncLoop}.
  */
 final class SearchCopy {
-  private static final int CHUNK_BYTES = 2 << 20;
+  private static final int MOST_CHUNK_BYTES = 2 << 20;
   private static final long ANSWER_MILLIS = 30_000;
   private static final int MAX_REFUSALS = 60;
 
@@ -75,7 +75,7 @@ final class SearchCopy {
     this.calls = calls;
     this.store = store;
     this.listener = listener;
-    this.window = new CopyWindow(context.data().heapBytes(), CHUNK_BYTES);
+    this.window = context.copyWindow(store.source(), MOST_CHUNK_BYTES);
     this.needsList = store.opened().offersSearchFiles();
   }
 
@@ -116,8 +116,8 @@ final class SearchCopy {
       listener.searchCopied();
       return;
     }
-    while (asked.size() < window.chunks()) {
-      ChunkQueue.Chunk chunk = queue.poll();
+    while (window.hasRoom(asked)) {
+      ChunkQueue.Chunk chunk = queue.poll(window.chunkBytes());
       if (chunk == null) {
         return;
       }
@@ -132,7 +132,7 @@ final class SearchCopy {
   private void begin(String index, List<ChunkQueue.File> files) {
     try {
       requireRoom(files.stream().mapToLong(ChunkQueue.File::bytes).sum());
-      queue = new ChunkQueue(files, file -> 0, CHUNK_BYTES);
+      queue = new ChunkQueue(files, file -> 0);
       target =
           new SearchImport(
               context.data().search().files(),

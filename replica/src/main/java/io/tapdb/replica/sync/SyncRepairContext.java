@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.sync;
 
+import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.data.MemberFiles;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.parameter.Parameters;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.port.NodePorts;
 
 /**
@@ -24,4 +26,10 @@ public record SyncRepairContext(
     Parameters parameters,
     Progress progress,
     DataEvents events,
-    Runnable interrupt) {}
+    Runnable interrupt) {
+  /** The window for a copy from that member. */
+  CopyWindow copyWindow(HostPort source, int mostChunkBytes) {
+    long tripNanos = ports.peers().line(source).map(Line::roundTripNanos).orElse(0L);
+    return new CopyWindow(data.heapBytes(), mostChunkBytes, tripNanos);
+  }
+}

@@ -30,11 +30,11 @@ class ChunkQueueTest {
             there.put(name, (long) random.nextInt(content.length + 1));
           }
           long had = there.values().stream().mapToLong(each -> each).sum();
-          ChunkQueue queue = new ChunkQueue(files, there::get, 1 + random.nextInt(40));
+          ChunkQueue queue = new ChunkQueue(files, there::get);
           assertThat(queue.progress(0).bytesDone()).isEqualTo(had);
           List<ChunkQueue.Chunk> inFlight = new ArrayList<>();
           while (!queue.isDone()) {
-            ChunkQueue.Chunk next = inFlight.size() < 4 ? queue.poll() : null;
+            ChunkQueue.Chunk next = inFlight.size() < 4 ? queue.poll(1 + random.nextInt(40)) : null;
             if (next != null) {
               assertThat(next.bytes()).isPositive();
               inFlight.add(next);
@@ -64,21 +64,21 @@ class ChunkQueueTest {
           assertThat(end.bytesDone()).isEqualTo(end.bytes());
           assertThat(end.filesDone()).isEqualTo(end.files()).isEqualTo(files.size());
           assertThat(end.retries()).isEqualTo(7);
-          assertThat(queue.poll()).isNull();
+          assertThat(queue.poll(1)).isNull();
         });
   }
 
   @Test
   void onlySoManyPiecesWaitForOneThatDoesNotCome() {
-    ChunkQueue queue = new ChunkQueue(List.of(new ChunkQueue.File("f", 1000)), name -> 0, 1);
-    ChunkQueue.Chunk first = queue.poll();
+    ChunkQueue queue = new ChunkQueue(List.of(new ChunkQueue.File("f", 1000)), name -> 0);
+    ChunkQueue.Chunk first = queue.poll(1);
     int early = 0;
-    for (ChunkQueue.Chunk next = queue.poll(); next != null; next = queue.poll()) {
+    for (ChunkQueue.Chunk next = queue.poll(1); next != null; next = queue.poll(1)) {
       assertThat(queue.arrived(next, new byte[1])).isEmpty();
       early++;
     }
     assertThat(early).isLessThan(20);
     assertThat(queue.arrived(first, new byte[1])).hasSize(early + 1);
-    assertThat(queue.poll()).isNotNull();
+    assertThat(queue.poll(1)).isNotNull();
   }
 }
