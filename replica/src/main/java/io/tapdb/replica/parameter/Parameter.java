@@ -90,6 +90,11 @@ public final class Parameter<T> {
         name, initial, false, given -> parseNumber(given, min, max), Parameter::shortest);
   }
 
+  /** A text that can only be set at startup. */
+  public static Parameter<String> startText(String name, String initial) {
+    return new Parameter<>(name, initial, false, Value::string, Value::of);
+  }
+
   /**
    * Reads a document-valued parameter, which is given as text at startup.
    *

@@ -223,6 +223,10 @@ public final class Parameters {
   public final Parameter<Long> maxIncomingConnections =
       add(Parameter.startNumber("maxIncomingConnections", 1_000_000, 1, Integer.MAX_VALUE));
 
+  /** The compressors for clients and other nodes, the preferred one first. */
+  public final Parameter<String> networkMessageCompressors =
+      add(Parameter.startText("networkMessageCompressors", "zstd,snappy,zlib"));
+
   public final Parameter<MirrorParameters> mirrorReads = add(MirrorParameter.of("mirrorReads"));
   public final Parameter<Long> mirrorReadsMaxConnPoolSize =
       add(Parameter.startNumber("mirrorReadsMaxConnPoolSize", 4, 1, 1000));

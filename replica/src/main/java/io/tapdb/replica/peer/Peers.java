@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.replica.peer;
 
-import java.util.Optional;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -62,8 +62,8 @@ public interface Peers {
   void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener);
 
   /**
-   * The same for a heartbeat or a vote. It does not wait behind other calls and streams, and its
-   * time limit is fixed.
+   * The same for a heartbeat, a vote or a poll. It does not wait behind other calls and streams,
+   * and its time limit is fixed.
    */
   default void callUrgently(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
     call(to, command, timeoutMillis, listener);
@@ -101,5 +101,6 @@ public interface Peers {
   void retain(Set<HostPort> members);
 
   /** The peers of a standalone node: every call fails. */
+  @SuppressWarnings("ClassInitializationDeadlock") // nothing else names that class
   Peers NONE = new NoPeers();
 }

@@ -34,7 +34,8 @@ public final class MemberPoll {
   }
 
   /**
-   * Asks the members that are up. A removed node cannot know which those are, and asks all.
+   * Asks the members that are up. A removed node cannot know which those are, and asks all. The
+   * answers do not wait behind data, since they often explain why those are late.
    *
    * @param done gets an answer for each other member, in the order of the configuration
    */
@@ -54,7 +55,7 @@ public final class MemberPoll {
       Peers.ReplyListener listener = poll.listener(i, member.host());
       if (view.self().isEmpty()
           || view.core().member(member.id()).map(MemberView::isUp).orElse(false)) {
-        peers.call(member.host(), command, timeoutMillis, listener);
+        peers.callUrgently(member.host(), command, timeoutMillis, listener);
       } else {
         listener.failed("it does not answer heartbeats");
       }

@@ -363,6 +363,14 @@ final class OplogFetcher implements OplogReceiver.Owner {
   }
 
   @Override
+  public void arriving(OplogReceiver from) {
+    if (from == follower) {
+      from.receivedAt(now());
+      context.metrics().silentSource.end();
+    }
+  }
+
+  @Override
   public void appended(OplogReceiver to) {
     owner.fetched();
   }

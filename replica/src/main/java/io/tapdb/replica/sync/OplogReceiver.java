@@ -33,6 +33,9 @@ final class OplogReceiver implements StreamListener {
     /** The source sent its state. */
     void received(OplogReceiver follower, SourceFacts facts, boolean withEntries);
 
+    /** Bytes of a long message have arrived. */
+    void arriving(OplogReceiver follower);
+
     /** Entries were appended. */
     void appended(OplogReceiver follower);
 
@@ -120,6 +123,11 @@ final class OplogReceiver implements StreamListener {
   @Override
   public void message(byte[] bytes) {
     context.replicationExecutor().execute(() -> take(bytes));
+  }
+
+  @Override
+  public void arriving() {
+    context.replicationExecutor().execute(() -> owner.arriving(this));
   }
 
   @Override

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Notices a sync source whose heartbeats arrive while its stream is silent. Heartbeats are small
- * and come on a connection of their own, so they still pass a network that drops large packets or
- * is too slow for a batch. Written by one thread, and read by any.
+ * and come on a connection of their own, so they still pass a network that drops large packets.
+ * Written by one thread, and read by any.
  */
 public final class SilentSource {
   /** More than two keepalives. */

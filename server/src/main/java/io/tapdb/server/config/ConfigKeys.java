@@ -35,6 +35,7 @@ final class ConfigKeys {
           Map.entry("net.port", "port"),
           Map.entry(MAX_CONNECTIONS, PARAMETER + "maxIncomingConnections"),
           Map.entry(BIND_IP, "bind_ip"),
+          Map.entry("net.compression.compressors", PARAMETER + "networkMessageCompressors"),
           Map.entry("replication.replSetName", "replSet"),
           Map.entry(MEMBERS, "members"),
           Map.entry("replication.horizons", "horizons"),

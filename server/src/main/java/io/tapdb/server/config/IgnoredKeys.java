@@ -44,7 +44,6 @@ final class IgnoredKeys {
     add("", NUMBER, "operationProfiling.rateLimit");
     add("", TEXT, "replication.secondaryIndexPrefetch");
     add("cloud.monitoring.free.", TEXT, "state", "tags", "url");
-    add("net.compression.", TEXT, "compressors");
     add("net.http.", FLAG, "enabled", "JSONPEnabled", "RESTInterfaceEnabled");
     add("net.http.", NUMBER, "port");
     add("net.unixDomainSocket.", FLAG, "enabled");

@@ -19,6 +19,10 @@ public final class MongodFlags {
           "javascript",
           List.of(
               "BOOL", "lets requests run JavaScript, as in $$where and mapReduce (default: off)"),
+          "networkMessageCompressors",
+          List.of(
+              "NAME,...",
+              "compressors for clients and other nodes, or disabled (default: zstd,snappy,zlib)"),
           "profile",
           List.of("LEVEL", "profiles slow (1) or all (2) operations on users' databases"),
           "slowms",

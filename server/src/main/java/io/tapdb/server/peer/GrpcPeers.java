@@ -3,15 +3,17 @@ package io.tapdb.server.peer;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The other members over gRPC: one connection to each, shared by calls and streams. */
+/** The other members over gRPC: a {@link MemberLink} to each. */
 final class GrpcPeers implements Peers, AutoCloseable {
   private final PeerContext context;
   private final Map<HostPort, MemberLink> links = new ConcurrentHashMap<>();
@@ -51,7 +53,19 @@ final class GrpcPeers implements Peers, AutoCloseable {
     call(to, command, timeoutMillis, listener::replied, why -> listener.failed(why.reason()));
   }
 
-  /** The same for a caller that decides by the kind of a failure. */
+  @Override
+  public void callUrgently(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    link(to)
+        .callUrgently(
+            command, timeoutMillis, listener::replied, why -> listener.failed(why.reason()));
+  }
+
+  @Override
+  public Optional<Line> line(HostPort to) {
+    return Optional.ofNullable(links.get(to)).flatMap(MemberLink::line);
+  }
+
+  /** A call for a caller that decides by the kind of a failure. */
   void call(
       HostPort to,
       Doc command,

@@ -25,7 +25,7 @@ final class IncomingStream extends StreamEnd implements StreamObserver<PeerMessa
     super(context);
     this.sender = Sender.current();
     this.acceptor = acceptor;
-    this.outbox = new Outbox(out);
+    this.outbox = new Outbox(out, sender::pack);
     out.setOnCancelHandler(() -> end("the connection from " + sender.text() + " ended"));
     out.setOnCloseHandler(() -> end("the stream from " + sender.text() + " was closed"));
   }

@@ -13,7 +13,8 @@ import io.netty.handler.codec.http2.Http2Settings;
  * It leaves the pipeline once HTTP/2 has begun.
  */
 final class LargeFrames extends ChannelInboundHandlerAdapter {
-  private static final int FRAME_BYTES = 1 << 20;
+  /** Only a whole frame shows that bytes move, so it must cross a narrow line within a second. */
+  private static final int FRAME_BYTES = 64 << 10;
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {

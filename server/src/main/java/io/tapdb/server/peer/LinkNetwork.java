@@ -5,10 +5,12 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.OtherSets;
 import io.tapdb.replica.peer.Peers;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -67,7 +69,16 @@ public final class LinkNetwork implements OtherSets, AutoCloseable {
         }
         peers.call(to, command, timeoutMillis, listener);
       }
+
+      @Override
+      public Optional<Line> line(HostPort to) {
+        return opened(route).flatMap(peers -> peers.line(to));
+      }
     };
+  }
+
+  private synchronized Optional<Peers> opened(Route route) {
+    return Optional.ofNullable(open.get(route));
   }
 
   private synchronized Peers peers(Route route) {

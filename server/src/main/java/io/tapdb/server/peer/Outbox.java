@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.peer;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.CallStreamObserver;
+import io.tapdb.proto.v1.Packed;
 import io.tapdb.proto.v1.PeerMessage;
 import io.tapdb.server.port.MessageBytes;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * The outgoing messages of one end of a stream. As only one thread at a time may use the stream's
@@ -16,20 +20,26 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Outbox {
   private final CallStreamObserver<PeerMessage> out;
-  private final Queue<byte[]> queue = new ConcurrentLinkedQueue<>();
+  private final Queue<PeerMessage> queue = new ConcurrentLinkedQueue<>();
+  private final Function<ByteString, Optional<Packed>> packing;
   private final AtomicInteger waiting = new AtomicInteger();
   private volatile boolean completing;
   private volatile Status failure;
   private volatile boolean over;
 
-  Outbox(CallStreamObserver<PeerMessage> out) {
+  Outbox(CallStreamObserver<PeerMessage> out, Function<ByteString, Optional<Packed>> packing) {
+    this.packing = packing;
     this.out = out;
     out.setOnReadyHandler(this::drain);
   }
 
+  /** Compresses on the sender's thread, since an event loop may be the one that drains. */
   void send(byte[] message) {
     if (!over && !completing) {
-      queue.add(message);
+      ByteString plain = MessageBytes.wrap(message);
+      PeerMessage.Builder next = PeerMessage.newBuilder();
+      packing.apply(plain).ifPresentOrElse(next::setPacked, () -> next.setPayload(plain));
+      queue.add(next.build());
       drain();
     }
   }
@@ -66,11 +76,11 @@ final class Outbox {
 
   private void sendWhatIsTaken() {
     while (!over && failure == null && out.isReady()) {
-      byte[] message = queue.poll();
+      PeerMessage message = queue.poll();
       if (message == null) {
         return;
       }
-      out.onNext(PeerMessage.newBuilder().setPayload(MessageBytes.wrap(message)).build());
+      out.onNext(message);
     }
   }
 

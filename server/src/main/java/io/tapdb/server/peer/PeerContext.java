@@ -27,6 +27,10 @@ record PeerContext(
     return guard.security();
   }
 
+  Packing packing() {
+    return naming.packing();
+  }
+
   RepeatedWarnings warnings() {
     return guard.warnings();
   }

@@ -8,6 +8,7 @@ import io.tapdb.replica.port.Dispatcher;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -29,14 +30,24 @@ public final class PeerNetwork implements AutoCloseable {
    *
    * @param ownPort the port this node serves on, once it does
    * @param onFault called with exceptions that escape a listener
+   * @param compressors the names of those to use, the preferred one first
    */
   public PeerNetwork(
-      IntSupplier ownPort, Consumer<Throwable> onFault, MemberSecurity security, NodeLog log) {
-    this(ownPort, onFault, InetAddress::getAllByName, security, log);
+      IntSupplier ownPort,
+      Consumer<Throwable> onFault,
+      MemberSecurity security,
+      List<String> compressors,
+      NodeLog log) {
+    this(
+        new Sender.Naming(ownPort, Packing.of(compressors)),
+        onFault,
+        InetAddress::getAllByName,
+        security,
+        log);
   }
 
   PeerNetwork(
-      IntSupplier ownPort,
+      Sender.Naming naming,
       Consumer<Throwable> onFault,
       Names names,
       MemberSecurity security,
@@ -45,7 +56,7 @@ public final class PeerNetwork implements AutoCloseable {
     threads = new PeerThreads(onFault);
     partition = new Partition(names);
     PeerContext.Guard guard = new PeerContext.Guard(security, new RepeatedWarnings(log));
-    peers = new GrpcPeers(threads, names, partition, new Sender.Naming(ownPort), guard);
+    peers = new GrpcPeers(threads, names, partition, naming, guard);
   }
 
   /** Outgoing calls and streams. */

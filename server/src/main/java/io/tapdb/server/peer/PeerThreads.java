@@ -5,7 +5,9 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -105,9 +107,14 @@ final class PeerThreads implements AutoCloseable {
 
   /** Runs a listener's task on a thread for listeners after a delay. */
   void later(long millis, Runnable task) {
-    if (!loop.isShuttingDown()) {
-      var unused = loop.schedule(() -> soon(task), millis, TimeUnit.MILLISECONDS);
-    }
+    var unused = timer(TimeUnit.MILLISECONDS.toNanos(millis), task);
+  }
+
+  /** The same for a task that may be cancelled. */
+  Future<?> timer(long nanos, Runnable task) {
+    return loop.isShuttingDown()
+        ? CompletableFuture.completedFuture(null)
+        : loop.schedule(() -> soon(task), nanos, TimeUnit.NANOSECONDS);
   }
 
   @Override

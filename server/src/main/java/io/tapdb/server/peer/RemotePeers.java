@@ -10,6 +10,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.links.feed.FeedRequest;
 import io.tapdb.proto.probe.MongoProbe;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.port.RepeatedWarnings;
 import java.net.InetAddress;
@@ -88,7 +89,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         new Network(
             threads,
             new Partition(InetAddress::getAllByName),
-            new Sender.Naming(() -> 0),
+            new Sender.Naming(() -> 0, Packing.NONE),
             new RepeatedWarnings(log));
     return new RemotePeers(network, login, tls, threads::close);
   }
@@ -119,6 +120,11 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
       return;
     }
     callRenewing(to, command, timeoutMillis, listener, RENEWALS);
+  }
+
+  @Override
+  public Optional<Line> line(HostPort to) {
+    return peers.line(to);
   }
 
   private void callRenewing(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.peer;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -54,7 +55,8 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
 
   /** The service definition for the gRPC server. */
   public ServerServiceDefinition definition() {
-    return ServerInterceptors.intercept(this, new Sender.Reading(), new MembersOnly(context));
+    return ServerInterceptors.intercept(
+        this, new Sender.Reading(context.packing()), new MembersOnly(context));
   }
 
   /** Serves the login with which a member begins a connection; see {@link PortListener.Members}. */
@@ -117,7 +119,10 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
     @Override
     public void reply(Doc reply) {
       if (!out.isCancelled() && !context.partition().isCutOff(sender)) {
-        out.onNext(PeerReply.newBuilder().setReply(MessageBytes.wrap(reply)).build());
+        ByteString plain = MessageBytes.wrap(reply);
+        PeerReply.Builder sent = PeerReply.newBuilder();
+        sender.pack(plain).ifPresentOrElse(sent::setPacked, () -> sent.setReply(plain));
+        out.onNext(sent.build());
         out.onCompleted();
       }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.peer;
 
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -14,10 +15,13 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.tapdb.proto.v1.Packed;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.server.port.CallerLookup;
+import io.tapdb.server.wire.Compression;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
@@ -29,6 +33,7 @@ import java.util.function.IntSupplier;
  * @param isMember whether it has logged in, which it need not where nothing is enforced
  * @param user the login of a link or tool, in place of a member's; otherwise null
  * @param serverName the host name that it has asked for in its TLS handshake, or empty
+ * @param compression for what is sent to it
  */
 record Sender(
     InetAddress address,
@@ -36,12 +41,15 @@ record Sender(
     int port,
     boolean isMember,
     Connection user,
-    String serverName) {
+    String serverName,
+    Optional<Compression> compression) {
   private static final Metadata.Key<String> HEADER =
       Metadata.Key.of("tapdb-port", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> COMPRESSORS =
+      Metadata.Key.of("tapdb-compressors", Metadata.ASCII_STRING_MARSHALLER);
   private static final Context.Key<Sender> KEY = Context.key("sender");
   private static final Sender UNKNOWN =
-      new Sender(InetAddress.getLoopbackAddress(), 0, 0, false, null, "");
+      new Sender(InetAddress.getLoopbackAddress(), 0, 0, false, null, "", Optional.empty());
 
   /** The sender of the call that is being served. */
   static Sender current() {
@@ -54,8 +62,13 @@ record Sender(
     return address.getHostAddress() + ":" + remotePort;
   }
 
+  /** A message for it in compressed form, if that pays. */
+  Optional<Packed> pack(ByteString message) {
+    return compression.flatMap(by -> Packing.pack(by, message));
+  }
+
   /** Attaches the sender to each incoming call. */
-  static final class Reading implements ServerInterceptor {
+  record Reading(Packing packing) implements ServerInterceptor {
     @Override
     public <A, B> ServerCall.Listener<A> interceptCall(
         ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
@@ -64,7 +77,7 @@ record Sender(
           Context.current().withValue(KEY, read(call, headers)), call, headers, next);
     }
 
-    private static Sender read(ServerCall<?, ?> call, Metadata headers) {
+    private Sender read(ServerCall<?, ?> call, Metadata headers) {
       String port = headers.get(HEADER);
       boolean sound = port != null && port.length() <= 5 && port.chars().allMatch(Sender::isDigit);
       return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
@@ -75,8 +88,18 @@ record Sender(
               sound && !port.isEmpty() ? Integer.parseInt(port) : 0,
               CallerLookup.of(call).isMember(),
               CallerLookup.of(call).user(),
-              CallerLookup.of(call).serverName())
+              CallerLookup.of(call).serverName(),
+              compression(call, headers.get(COMPRESSORS), remote))
           : UNKNOWN;
+    }
+
+    private Optional<Compression> compression(
+        ServerCall<?, ?> call, String offer, InetSocketAddress remote) {
+      return offer != null
+              && call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)
+                  instanceof InetSocketAddress local
+          ? packing.choose(offer, local.getAddress(), remote.getAddress())
+          : Optional.empty();
     }
   }
 
@@ -85,11 +108,11 @@ record Sender(
   }
 
   /**
-   * Adds the port of this node to each outgoing call.
+   * Adds the port and the compressors of this node to each outgoing call.
    *
    * @param port known once the node listens
    */
-  record Naming(IntSupplier port) implements ClientInterceptor {
+  record Naming(IntSupplier port, Packing packing) implements ClientInterceptor {
     @Override
     public <A, B> ClientCall<A, B> interceptCall(
         MethodDescriptor<A, B> method, CallOptions options, Channel next) {
@@ -97,6 +120,9 @@ record Sender(
         @Override
         public void start(Listener<B> listener, Metadata headers) {
           headers.put(HEADER, Integer.toString(port.getAsInt()));
+          if (!packing.compressors().isEmpty()) {
+            headers.put(COMPRESSORS, packing.offer());
+          }
           super.start(listener, headers);
         }
       };

@@ -13,9 +13,11 @@ import io.tapdb.server.config.ServerOptions;
 import io.tapdb.server.port.FreeAddress;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
+import io.tapdb.server.wire.Compressors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What a starting node takes of its machine: a directory, disk space and open files. */
 final class MachineShare {
@@ -71,12 +73,28 @@ final class MachineShare {
 
   /** The limit that the heap and the operator set. The port is made before the node reads that. */
   static int wantedConnections(ServerOptions options, Limits limits) {
-    Parameter<Long> max = new Parameters().maxIncomingConnections;
-    String given = options.parameters().get(max.name());
+    long max = valueOf(new Parameters().maxIncomingConnections, options);
+    return Math.min(limits.connections(), (int) max);
+  }
+
+  /** The compressors that the operator wants and this process can load. */
+  static List<String> compressors(
+      ServerOptions options, Hosting hosting, DataDirectory directory, NodeLog log)
+      throws IOException {
+    List<String> usable =
+        hosting.isGuest()
+            ? Compressors.OF_THE_JDK
+            : Compressors.load(directory.part("scratch"), log);
+    return Compressors.choose(
+        valueOf(new Parameters().networkMessageCompressors, options), usable, log);
+  }
+
+  private static <T> T valueOf(Parameter<T> parameter, ServerOptions options) {
+    String given = options.parameters().get(parameter.name());
     if (given != null) {
-      max.set(Value.of(given));
+      parameter.set(Value.of(given));
     }
-    return Math.min(limits.connections(), max.get().intValue());
+    return parameter.get();
   }
 
   static PortListener.Settings portSettings(

@@ -25,7 +25,6 @@ import io.tapdb.server.port.ConnectionAccount;
 import io.tapdb.server.port.ListenAddresses;
 import io.tapdb.server.port.PortListener;
 import io.tapdb.server.security.NodeSecurity;
-import io.tapdb.server.wire.Compressors;
 import io.tapdb.server.wire.WireFrontEnd;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -101,7 +100,8 @@ public final class NodeProcess implements AutoCloseable {
     OplogSettings oplog = OplogSettings.ofSize(MachineShare.oplogBytes(options));
     this.port =
         new PortListener(MachineShare.portSettings(threads.loops(), connections, oplog, log));
-    this.network = new PeerNetwork(() -> boundPort, this::fault, security, log);
+    List<String> compressors = MachineShare.compressors(options, hosting, directory, log);
+    this.network = new PeerNetwork(() -> boundPort, this::fault, security, compressors, log);
     this.process =
         new RealProcess(
             options, addresses, arguments, log, port, security, network::reconnect, hosting);
@@ -113,14 +113,7 @@ public final class NodeProcess implements AutoCloseable {
     this.grpc = new GrpcFrontEnd(port, node.dispatcher(), limits, connectionIds, workers.packers());
     this.wire =
         new WireFrontEnd(
-            node.dispatcher(),
-            limits,
-            connectionIds,
-            node.log(),
-            workers.packers(),
-            hosting.isGuest()
-                ? Compressors.OF_THE_JDK
-                : Compressors.load(directory.part("scratch"), log));
+            node.dispatcher(), limits, connectionIds, node.log(), workers.packers(), compressors);
     this.replication = network.service(node.dispatcher(), node.streams(), connectionIds);
     grpc.serveMembers(replication);
   }

@@ -5,6 +5,8 @@ import com.github.luben.zstd.Zstd;
 import io.tapdb.invariant.io.LargeBuffers;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -13,9 +15,9 @@ import org.xerial.snappy.SnappyError;
 
 /**
  * The compressors of the wire protocol, with the name that clients negotiate and the id in
- * messages.
+ * messages. Nodes use them among themselves too.
  */
-enum Compression {
+public enum Compression {
   /** No compression. */
   NOOP(0) {
     @Override
@@ -27,7 +29,7 @@ enum Compression {
     }
 
     @Override
-    byte[] pack(byte[] message) {
+    public byte[] pack(byte[] message) {
       return message;
     }
   },
@@ -43,7 +45,7 @@ enum Compression {
     }
 
     @Override
-    byte[] pack(byte[] message) throws IOException {
+    public byte[] pack(byte[] message) throws IOException {
       return Snappy.compress(message);
     }
   },
@@ -66,7 +68,7 @@ enum Compression {
     }
 
     @Override
-    byte[] pack(byte[] message) {
+    public byte[] pack(byte[] message) {
       Deflater deflater = new Deflater();
       try {
         deflater.setInput(message);
@@ -96,13 +98,13 @@ enum Compression {
     }
 
     @Override
-    byte[] pack(byte[] message) {
+    public byte[] pack(byte[] message) {
       return Zstd.compress(message);
     }
   };
 
-  /** The compressors that clients can ask for by name. */
-  static final List<Compression> OFFERED = List.of(SNAPPY, ZLIB, ZSTD);
+  /** The compressors that can be asked for by name, the preferred one first. */
+  static final List<Compression> OFFERED = List.of(ZSTD, SNAPPY, ZLIB);
 
   private final byte number;
 
@@ -117,6 +119,31 @@ enum Compression {
       }
     }
     throw new MalformedMessage("an OP_COMPRESSED by the unknown compressor " + number);
+  }
+
+  /** The compressor of that name, if there is one. */
+  public static Optional<Compression> named(String name) {
+    return OFFERED.stream().filter(each -> each.wireName().equals(name)).findAny();
+  }
+
+  /** The name by which it is negotiated. */
+  public String wireName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Decompresses bytes that another node has sent.
+   *
+   * @throws IOException if they are damaged, or have another size
+   */
+  public byte[] unpack(byte[] packed, int size) throws IOException {
+    byte[] plain = LargeBuffers.allocate(size);
+    try {
+      unpack(packed, plain, 0);
+    } catch (MalformedMessage wrong) {
+      throw new IOException(wireName() + " cannot unpack it", wrong);
+    }
+    return plain;
   }
 
   byte number() {
@@ -144,5 +171,5 @@ enum Compression {
   protected abstract int unpackInto(byte[] packed, byte[] into, int offset)
       throws IOException, DataFormatException;
 
-  abstract byte[] pack(byte[] message) throws IOException;
+  public abstract byte[] pack(byte[] message) throws IOException;
 }

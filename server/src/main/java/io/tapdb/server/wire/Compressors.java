@@ -11,18 +11,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.xerial.snappy.SnappyError;
 import org.xerial.snappy.SnappyLoader;
 
 /**
- * The compressors offered to clients: those that work in this process. Two of them are native
- * libraries, which have to be extracted to a file to be loaded.
+ * The compressors offered to clients and other nodes: those that work in this process. Two of them
+ * are native libraries, which have to be extracted to a file to be loaded.
  */
 public final class Compressors {
   /** Those that need no library. */
   public static final List<String> OF_THE_JDK = List.of("zlib");
 
   private static final int LOG_MISSING = 7310082;
+  private static final int LOG_UNKNOWN = 7312260;
+  private static final Set<String> NONE = Set.of("disabled", "noop", "");
   private static final String FILES = "{libzstd,snappy-}*";
 
   private Compressors() {}
@@ -40,7 +44,7 @@ public final class Compressors {
     }
     List<String> usable = new ArrayList<>();
     for (Compression each : Compression.OFFERED) {
-      String name = each.name().toLowerCase(Locale.ROOT);
+      String name = each.wireName();
       try {
         each.pack(new byte[1]);
         usable.add(name);
@@ -58,6 +62,27 @@ public final class Compressors {
       }
     }
     return usable;
+  }
+
+  /**
+   * Those of the usable compressors that an operator wants, in the operator's order.
+   *
+   * @param wanted names separated by commas, or {@code disabled}; others are left out with a
+   *     warning
+   */
+  public static List<String> choose(String wanted, List<String> usable, NodeLog log) {
+    List<String> names =
+        Stream.of(wanted.toLowerCase(Locale.ROOT).split(",", -1)).map(String::strip).toList();
+    for (String name : names) {
+      if (!NONE.contains(name) && Compression.named(name).isEmpty()) {
+        log.warn(
+            NodeLog.Component.NETWORK,
+            LOG_UNKNOWN,
+            "An unknown compressor is left out; there are zstd, snappy, zlib and disabled",
+            new DocWriter().put("compressor", name));
+      }
+    }
+    return names.stream().filter(usable::contains).distinct().toList();
   }
 
   private static boolean isLoadedFrom(Path directory) {

@@ -10,6 +10,7 @@ import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.Peers.Probe;
 import io.tapdb.server.ServerProcess;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,7 +29,8 @@ class KilledProcessTest {
 
   private final BlockingQueue<HostPort> lost = new LinkedBlockingQueue<>();
   private final PeerNetwork network =
-      new PeerNetwork(() -> 0, Throwable::printStackTrace, MemberSecurity.NONE, event -> {});
+      new PeerNetwork(
+          () -> 0, Throwable::printStackTrace, MemberSecurity.NONE, List.of(), event -> {});
 
   @AfterEach
   void stop() {

@@ -57,7 +57,12 @@ class MemberNamesTest {
   private final InetAddress here = InetAddress.getLoopbackAddress();
   private volatile InetAddress[] addresses = {here};
   private final PeerNetwork network =
-      new PeerNetwork(() -> 0, faults::add, this::addresses, MemberSecurity.NONE, event -> {});
+      new PeerNetwork(
+          new Sender.Naming(() -> 0, Packing.NONE),
+          faults::add,
+          this::addresses,
+          MemberSecurity.NONE,
+          event -> {});
   private RunningServer member;
 
   private InetAddress[] addresses(String host) throws UnknownHostException {

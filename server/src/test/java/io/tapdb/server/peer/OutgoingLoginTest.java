@@ -42,7 +42,7 @@ class OutgoingLoginTest {
   private final AtomicInteger calls = new AtomicInteger();
   private final PortListener port = new PortListener(new PortListener.Settings(1, 10, 5, 10_000));
   private final PeerNetwork theirs =
-      new PeerNetwork(() -> 0, faults::add, MemberSecurity.NONE, event -> {});
+      new PeerNetwork(() -> 0, faults::add, MemberSecurity.NONE, List.of(), event -> {});
   private GrpcFrontEnd grpc;
   private PeerNetwork ours;
   private HostPort old;
@@ -86,7 +86,8 @@ class OutgoingLoginTest {
   }
 
   private void connect(boolean isLoginRequired) {
-    ours = new PeerNetwork(() -> 0, faults::add, new Login(isLoginRequired), event -> {});
+    ours =
+        new PeerNetwork(() -> 0, faults::add, new Login(isLoginRequired), List.of(), event -> {});
     ours.peers().onLost(lost::add);
     ours.peers().retain(Set.of(old));
   }
@@ -119,7 +120,9 @@ class OutgoingLoginTest {
   void duringATransitionTheNextConnectionGoesWithoutALogin() {
     connect(false);
     Eventually.until("a call that succeeds", () -> call().isEmpty());
-    assertThat(port.acceptedConnections()).isEqualTo(2);
+    // each of the two connections fails once
+    Eventually.until("both connections", () -> port.acceptedConnections() >= 4);
+    assertThat(port.acceptedConnections()).isEqualTo(4);
   }
 
   @Test

@@ -30,7 +30,7 @@ class PortProbeTest {
         threads,
         names,
         new Partition(names),
-        new Sender.Naming(() -> 0),
+        new Sender.Naming(() -> 0, Packing.NONE),
         new PeerContext.Guard(MemberSecurity.NONE, new RepeatedWarnings(event -> {})),
         lost -> {});
   }

@@ -85,7 +85,7 @@ class LinkLoginsTest {
     ok("vault", "{insert: 'c', documents: [{_id: 1}]}");
     Map<String, String> parameters = Map.of("linkCredentialsFile", credentials());
     target = new NodeSecurity(new SecurityOptions(Map.of()), parameters, event -> {});
-    network = new PeerNetwork(() -> 0, FAULTS::add, target, event -> {});
+    network = new PeerNetwork(() -> 0, FAULTS::add, target, List.of(), event -> {});
     otherSets = network.otherSets(target::wayOf, bytes -> {});
   }
 
