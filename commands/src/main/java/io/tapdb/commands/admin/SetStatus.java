@@ -4,6 +4,8 @@ package io.tapdb.commands.admin;
 import io.tapdb.commands.dispatch.Admission;
 import io.tapdb.commands.replset.SetFacts;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.election.config.Member;
+import io.tapdb.election.config.SetConfig;
 import io.tapdb.engine.catalog.WriteBlock;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
@@ -11,6 +13,7 @@ import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.RollbackCounts;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,12 +29,26 @@ public record SetStatus(Membership member, SetFacts facts, NodeData data) {
         .put("command", moved.commandsApplied.sum());
   }
 
+  private void lines(SetView view, DocWriter into) {
+    into.openArray("lines");
+    for (Member other : view.config().map(SetConfig::members).orElse(List.of())) {
+      if (view.self().filter(self -> self.id() != other.id()).isPresent()) {
+        String host = other.host().toString();
+        member
+            .line(other.host())
+            .ifPresent(line -> into.addOpen().put("host", host).copyAll(line.toDoc()).close());
+      }
+    }
+    into.close();
+  }
+
   public void repl(DocWriter into) {
     SetView view = member.view();
     Admission.topology(view, into);
     facts.write(view, false, "", into);
     into.put("myState", view.state().code())
         .put("membersDown", view.core().members().stream().filter(each -> !each.isUp()).count());
+    lines(view, into);
     if (view.isWritable()) {
       into.put("greatestLagMillis", greatestLagMillis(view));
     }

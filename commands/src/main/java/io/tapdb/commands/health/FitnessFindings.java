@@ -42,6 +42,7 @@ public final class FitnessFindings {
             DamageFinding.of(host, damage.all(), healing),
             ReadErrorFinding.of(host, damage.suspects()),
             SilentSourceFinding.of(host, view, member.replicationMetrics().silentSource),
+            SlowLineFinding.of(host, view, member),
             SearchFindings.rebuilding(host, member.searchStatus()).filter(any -> view.isReadable()),
             certificate(host, process).filter(not(CertificateFinding::isWarning)))
         .flatMap(Optional::stream)

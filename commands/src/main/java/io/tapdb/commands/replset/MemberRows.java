@@ -10,8 +10,10 @@ import io.tapdb.election.config.SetConfig;
 import io.tapdb.election.message.LogPositions;
 import io.tapdb.election.message.MemberState;
 import io.tapdb.election.view.MemberView;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.port.SetView;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** Writes the member list of {@code replSetGetStatus}. */
@@ -22,6 +24,7 @@ final class MemberRows {
   private final SetConfig config;
   private final SetFacts facts;
   private final ToIntFunction<Member> levels;
+  private final Function<HostPort, Optional<Line>> lines;
   private final WallTimes moments;
   private final long uptimeSeconds;
 
@@ -35,9 +38,11 @@ final class MemberRows {
       SetView view,
       SetFacts facts,
       ToIntFunction<Member> levels,
+      Function<HostPort, Optional<Line>> lines,
       WallTimes moments,
       long uptimeSeconds) {
     this.levels = levels;
+    this.lines = lines;
     this.view = view;
     this.config = view.config().orElseThrow();
     this.facts = facts;
@@ -71,6 +76,7 @@ final class MemberRows {
     }
     if (!seen.self()) {
       contact(seen, into);
+      lines.apply(member.host()).ifPresent(line -> into.put("line", line.toDoc()));
     }
     into.put("syncSourceHost", seen.syncSource()).put("syncSourceId", id(seen.syncSource()));
     into.put("infoMessage", seen.self() && view.core().role().tooStale() ? tooStale() : NOBODY);

@@ -78,7 +78,7 @@ public final class ReplSetGetStatusCommand extends SetCommand {
         .write(view.core().metrics(), reply);
     long uptime = (clock.nanos() - startedNanos) / 1_000_000_000;
     copy(withCopy, reply);
-    new MemberRows(view, facts, levels(), moments, uptime).write(reply);
+    new MemberRows(view, facts, levels(), member()::line, moments, uptime).write(reply);
     return reply;
   }
 

@@ -29,6 +29,7 @@ import io.tapdb.replica.fitness.Role;
 import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.ReportedLevels;
 import io.tapdb.replica.level.RequiredLevels;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.NodeLog;
@@ -297,6 +298,11 @@ public final class Member implements Membership, DataEvents {
   @Override
   public Progress progress() {
     return setup.progress();
+  }
+
+  @Override
+  public Optional<Line> line(HostPort from) {
+    return ports.peers().line(from);
   }
 
   @Override

@@ -16,12 +16,14 @@ import io.tapdb.replica.fitness.ResyncSource;
 import io.tapdb.replica.fitness.Role;
 import io.tapdb.replica.fitness.SearchFitness;
 import io.tapdb.replica.level.ReportedLevels;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.StreamAcceptor;
 import io.tapdb.replica.port.AdminReply;
 import io.tapdb.replica.port.SetView;
 import io.tapdb.replica.sync.DataMetrics;
 import io.tapdb.replica.sync.Progress;
 import io.tapdb.replica.sync.RecoveryHistory;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -68,6 +70,11 @@ public interface Membership {
   /** Replication counters; all 0 for a standalone node. */
   default DataMetrics replicationMetrics() {
     return new DataMetrics();
+  }
+
+  /** What has been measured of the network from another member. */
+  default Optional<Line> line(HostPort from) {
+    return Optional.empty();
   }
 
   /** What its search indexes make this member fit for, as of the last review. */

@@ -22,8 +22,9 @@ import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /**
- * The metrics that come from lists in {@code serverStatus}: durations, errors, jobs and search
- * indexes. They go past Micrometer, which has no histogram whose buckets somebody else has counted.
+ * The metrics that come from lists in {@code serverStatus}: durations, errors, jobs, lines and
+ * search indexes. They go past Micrometer, which has no histogram whose buckets somebody else has
+ * counted.
  */
 final class ListedMetrics implements MultiCollector {
   private static final double MICROS_PER_SECOND = 1e6;
@@ -52,6 +53,7 @@ final class ListedMetrics implements MultiCollector {
         MetricSnapshots.builder().metricSnapshot(durations()).metricSnapshot(errors());
     jobMetrics().forEach(all::metricSnapshot);
     SearchIndexMetrics.of(rows("searchIndexes.all")).forEach(all::metricSnapshot);
+    new LineMetrics(rows("repl.lines")).all().forEach(all::metricSnapshot);
     return all.build();
   }
 

@@ -125,6 +125,7 @@ interface MemberStatus {
   infoMessage?: string;
   configVersion?: number;
   electionDate?: number;
+  line?: { roundTripMillis: number; bytesPerSecond: number; bytesIn: number; bytesSaved: number };
 }
 
 interface MemberConfig {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of the set, each below the one that it syncs from.
-import { duration } from "./format.js";
+import { bytes, duration, joined, percent } from "./format.js";
 
 /** @typedef {ReturnType<typeof member>} Member */
 /** @typedef {{ member: Member, followers: Branch[] }} Branch */
@@ -43,6 +43,14 @@ export const primaryOf = (status) =>
     .sort((a, b) => (b.electionDate ?? 0) - (a.electionDate ?? 0))
     .at(0);
 
+/** @param {NonNullable<MemberStatus["line"]>} line */
+const lineFacts = ({ roundTripMillis, bytesPerSecond, bytesIn, bytesSaved }) =>
+  joined(
+    `round trip from this node ${duration(roundTripMillis)}`,
+    `${bytes(bytesPerSecond)}/s and ${bytes(bytesIn)} in all fetched`,
+    bytesSaved > 0 && `${percent((100 * bytesSaved) / (bytesIn + bytesSaved))} saved by compression`,
+  );
+
 /**
  * @param {MemberStatus} row
  * @param {Replies["status"]} status
@@ -76,6 +84,7 @@ function member(row, status, config) {
     votes: config?.votes,
     priority: config?.priority,
     source: row.health && row !== primary ? row.syncSourceHost : "",
+    line: row.health && row.line ? lineFacts(row.line) : "",
     lagging: slowest ? `${duration(lag)} behind, mostly in ${slowest.work}` : "",
     message: row.infoMessage || (row.health ? "" : row.lastHeartbeatMessage),
   };

@@ -25,7 +25,7 @@ const processFacts = (process) =>
   note([process.facts, process.disk && " · ", process.isNearlyFull ? badge("warn", process.disk) : process.disk]);
 
 /** @type {(member: Member, heard: Heard) => Element} */
-function card({ host, role, tone, tags, term = 0, votes, priority, source, stages, lagging, message }, heard) {
+function card({ host, role, tone, tags, term = 0, votes, priority, source, line, stages, lagging, message }, heard) {
   const process = role === "Down" ? null : processOf(heard, host);
   const url = !tags.includes("this node") && process?.url;
   const facts = joined(
@@ -48,6 +48,7 @@ function card({ host, role, tone, tags, term = 0, votes, priority, source, stage
         url && h("a.link", { href: url, title: `The console of ${host}` }, "Open its console"),
       ),
       note(facts),
+      line && note(line),
       processFacts(process),
       (lagging || message) && h("p.trouble", {}, joined(lagging, message)),
     ),
