@@ -16,6 +16,8 @@ final class Call {
   private ProcessRun answerer;
   private Call pipelined;
   private boolean over;
+  private boolean isMoving;
+  private long movedMicros;
 
   Call(
       SimNetwork network,
@@ -37,7 +39,24 @@ final class Call {
   }
 
   private void startTimeout() {
-    network.timeline().afterMillis(request.timeoutMillis(), caller, () -> end("no answer in time"));
+    movedMicros = network.timeline().now();
+    network.timeline().afterMillis(request.timeoutMillis(), caller, this::checkTimeout);
+  }
+
+  private void checkTimeout() {
+    long leftMillis = request.timeoutMillis() - (network.timeline().now() - movedMicros) / 1000;
+    if (isMoving && leftMillis > 0 && !over) {
+      network.timeline().afterMillis(leftMillis, caller, this::checkTimeout);
+    } else {
+      end("no answer in time");
+    }
+  }
+
+  private void moved() {
+    if (!network.links().isCut(to, caller.owner())) {
+      isMoving = true;
+      movedMicros = network.timeline().now();
+    }
   }
 
   void begin() {
@@ -106,9 +125,21 @@ final class Call {
   private void reply(Doc reply) {
     Doc kept = reply.detached();
     network.observe(caller.owner(), to, request.command(), kept);
+    ProcessRun from = answerer;
+    if (request.isUrgent()) {
+      deliver(from, kept);
+    } else {
+      network
+          .line(to, caller.owner())
+          .carry(
+              new SimLine.Transfer(
+                  kept.length(), () -> !isForgotten(), this::moved, () -> deliver(from, kept)));
+    }
+  }
+
+  private void deliver(ProcessRun from, Doc kept) {
     if (network.firewall().on(caller, to) == Firewall.Verdict.PASS
         && network.links().passes(to, caller.owner())) {
-      ProcessRun from = answerer;
       network.timeline().after(network.delay(to, caller.owner()), caller, () -> hear(from, kept));
     } else {
       breakLater();

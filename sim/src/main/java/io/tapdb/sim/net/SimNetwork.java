@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -41,6 +42,7 @@ public final class SimNetwork {
   private final List<SimPeers> peers = new ArrayList<>();
   private final List<SimStream> streams = new ArrayList<>();
   private final List<Call> calls = new ArrayList<>();
+  private final Map<Integer, SimLine> lines = new TreeMap<>();
   private long connectionIds;
   private Connections logins =
       (caller, to, request, ready, refused) -> ready.accept(connection(caller.owner(), to));
@@ -114,7 +116,20 @@ public final class SimNetwork {
   }
 
   long delay(int from, int to) {
-    return links.delay(from, to, timeline.now());
+    return links.delay(from, to, timeline.now()) + line(from, to).queueMicros();
+  }
+
+  SimLine line(int from, int to) {
+    return lines.computeIfAbsent(from * NETWORK + to, any -> new SimLine(this));
+  }
+
+  /**
+   * Gives one direction a rate; 0 ends that.
+   *
+   * @param queueMicros how long a packet may wait in the router
+   */
+  public void narrow(int from, int to, long bytesPerSecond, long queueMicros) {
+    line(from, to).limit(bytesPerSecond, queueMicros);
   }
 
   /** Schedules an event of the network itself. */
@@ -197,8 +212,13 @@ public final class SimNetwork {
    * What a caller sends.
    *
    * @param command must not be changed any more
+   * @param isUrgent whether its reply passes the data on a narrow line, and its limit is fixed
    */
-  public record Request(String database, Doc command, long timeoutMillis) {}
+  public record Request(String database, Doc command, long timeoutMillis, boolean isUrgent) {
+    public Request(String database, Doc command, long timeoutMillis) {
+      this(database, command, timeoutMillis, false);
+    }
+  }
 
   /**
    * Sends a request; exactly one of the listener's methods is called, unless the caller's process
@@ -332,8 +352,9 @@ public final class SimNetwork {
     links.slow(from, to, micros);
   }
 
-  /** Ends all delays set by {@link #slow}. */
+  /** Ends all delays set by {@link #slow} and {@link #narrow}. */
   public void quickenAll() {
+    List.copyOf(lines.values()).forEach(line -> line.limit(0, 0));
     for (int from = 0; from < endpoints.size(); from++) {
       for (int to = 0; to < endpoints.size(); to++) {
         slow(from, to, 0);

@@ -3,6 +3,7 @@ package io.tapdb.sim.net;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
@@ -10,6 +11,7 @@ import io.tapdb.sim.time.ProcessRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -37,13 +39,27 @@ public final class SimPeers implements Peers {
 
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    send(to, new SimNetwork.Request("admin", command.detached(), timeoutMillis), listener);
+  }
+
+  @Override
+  public void callUrgently(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
+    send(to, new SimNetwork.Request("admin", command.detached(), timeoutMillis, true), listener);
+  }
+
+  private void send(HostPort to, SimNetwork.Request request, ReplyListener listener) {
     int place = network.place(to);
     if (place < 0) {
       network.timeline().after(1, run, () -> listener.failed("no such host"));
-      return;
+    } else {
+      network.request(run, place, request, listener);
     }
-    network.request(
-        run, place, new SimNetwork.Request("admin", command.detached(), timeoutMillis), listener);
+  }
+
+  @Override
+  public Optional<Line> line(HostPort to) {
+    int place = network.place(to);
+    return place < 0 ? Optional.empty() : network.line(place, run.owner()).measured();
   }
 
   @Override

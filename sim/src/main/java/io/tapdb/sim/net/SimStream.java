@@ -11,6 +11,7 @@ import java.util.Deque;
 /** A stream between two places: in each direction messages arrive in order, or it breaks. */
 final class SimStream {
   private static final long CONNECT_MICROS = 10_000_000;
+  private static final long NOTICE_MICROS = 200_000;
   private static final byte[] GOODBYE = new byte[0];
 
   private final SimNetwork network;
@@ -33,6 +34,7 @@ final class SimStream {
     private ProcessRun run;
     private StreamListener listener;
     private long newestArrival;
+    private long noticedMicros;
     private int arrived;
     private boolean over;
 
@@ -63,6 +65,34 @@ final class SimStream {
     }
 
     private void expect(byte[] message) {
+      network
+          .line(other().place, place)
+          .carry(
+              new SimLine.Transfer(
+                  message.length, () -> !gone(), this::moving, () -> crossed(message)));
+    }
+
+    private void moving() {
+      if (run != null && network.timeline().now() - noticedMicros >= NOTICE_MICROS) {
+        noticedMicros = network.timeline().now();
+        network.timeline().after(0, run, this::notice);
+      }
+    }
+
+    private void notice() {
+      if (isOpen() && coming.isEmpty()) {
+        listener.arriving();
+      }
+    }
+
+    private boolean isOpen() {
+      return !over
+          && verdict() == Firewall.Verdict.PASS
+          && listener != null
+          && !network.links().isCut(other().place, place);
+    }
+
+    private void crossed(byte[] message) {
       coming.add(message);
       if (run == null) {
         arrived++;
@@ -81,12 +111,7 @@ final class SimStream {
 
     /** Delivers what has arrived; if the link is partitioned, only after the partition. */
     private void hear() {
-      while (!over
-          && verdict() == Firewall.Verdict.PASS
-          && listener != null
-          && arrived > 0
-          && network.links().fits(coming.element())
-          && !network.links().isCut(other().place, place)) {
+      while (isOpen() && arrived > 0 && network.links().fits(coming.element())) {
         arrived--;
         byte[] message = coming.remove();
         if (message == GOODBYE) {

@@ -46,7 +46,7 @@ final class NetworkFaults {
   Map<FaultKind, List<Fault>> byKind() {
     return Map.of(
         FaultKind.BAD_NETWORK,
-        List.of(this::storm, this::congest, this::reset),
+        List.of(this::storm, this::congest, this::narrow, this::reset),
         FaultKind.PARTITION,
         List.of(
             this::isolate,
@@ -187,6 +187,19 @@ final class NetworkFaults {
           placeOf(way / hosts), placeOf(way % hosts), slow ? random.nextLong(5_000, 300_000) : 0);
     }
     injector.later(1000, 10_000, this::clear);
+    return true;
+  }
+
+  /** Gives the lines to one member a rate at which a batch of entries takes seconds. */
+  private boolean narrow() {
+    set.coverage.count(Coverage.Event.CONGESTION);
+    int to = set.anyHost().place();
+    long bytesPerSecond = 1000L << random.nextInt(8);
+    long queueMicros = random.nextLong(10_000, 500_000);
+    List<Integer> others =
+        set.hosts.stream().map(SimMember::place).filter(from -> from != to).toList();
+    others.forEach(from -> set.network.narrow(from, to, bytesPerSecond, queueMicros));
+    injector.later(5000, 60_000, () -> others.forEach(from -> set.network.narrow(from, to, 0, 0)));
     return true;
   }
 

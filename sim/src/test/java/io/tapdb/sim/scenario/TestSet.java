@@ -202,6 +202,14 @@ public final class TestSet implements AutoCloseable {
     world.network.dropStreamMessagesOver(bytes);
   }
 
+  /** Gives the lines from the other members to one a rate; 0 ends that. */
+  void narrowLinesTo(TestMember member, long bytesPerSecond) {
+    members.stream()
+        .filter(other -> other != member)
+        .forEach(
+            other -> world.network.narrow(other.place(), member.place(), bytesPerSecond, 100_000));
+  }
+
   /** Keeps a member from reaching its own address, as when its name cannot be resolved yet. */
   public void hideFromItself(TestMember member, boolean isHidden) {
     cut(member, member, isHidden);
