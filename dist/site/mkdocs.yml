@@ -95,6 +95,7 @@ nav:
       - Set up:
           - docs/operate/production.md
           - docs/operate/replica-set.md
+          - docs/operate/zones.md
           - docs/operate/forming.md
           - docs/operate/kubernetes.md
           - docs/operate/kubernetes-access.md
