@@ -12,6 +12,7 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Value;
 import io.tapdb.links.feed.Feed;
 import io.tapdb.links.feed.FeedOrigin;
+import io.tapdb.links.feed.FeedReply;
 import io.tapdb.links.feed.FeedRequest;
 import io.tapdb.links.feed.FeedSubject;
 import io.tapdb.links.feed.Feeds;
@@ -24,7 +25,7 @@ import io.tapdb.replica.identity.Resource;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.port.Workers;
 
-/** Answers a link, a clone or a tool with the next round of its feed. */
+/** Answers a link, a clone or a tool with the next rounds of its feed. */
 public final class FeedCommand extends Command {
   private static final CommandSpec SPEC =
       CommandSpec.of("_feed", "sends the next round of a feed to a link; internal")
@@ -79,26 +80,27 @@ public final class FeedCommand extends Command {
   public void run(Invocation invocation) {
     invocation.operation().markLongPoll();
     FeedRequest request = FeedRequest.parse(invocation.command());
+    long budget = FeedReply.budgetIn(invocation.command());
     FeedOrigin origin = feeds.origin();
     checkSet(invocation.command().get(OriginSet.SET_NAME), origin.setName(), origin);
     checkSet(invocation.command().get(OriginSet.SET_ID), origin.setId(), origin);
     invocation.showsCommittedOnly();
     if (request.current() && member.isInSet() && origin.leads()) {
-      serveAfterProof(invocation, request);
+      serveAfterProof(invocation, request, budget);
     } else {
-      serve(invocation, request);
+      serve(invocation, request, budget);
     }
   }
 
   /** A primary that was replaced, or only just elected, may not know what is committed. */
-  private void serveAfterProof(Invocation invocation, FeedRequest request) {
+  private void serveAfterProof(Invocation invocation, FeedRequest request, long budget) {
     new LeadershipProof(data, waiters, invocation.operation())
         .verifyOrOutlast(
             member,
             workers,
             refuted -> {
               if (refuted == null) {
-                invocation.guarding(workers).execute(() -> serve(invocation, request));
+                invocation.guarding(workers).execute(() -> serve(invocation, request, budget));
               } else {
                 invocation.fail(
                     new TapdbException(
@@ -108,11 +110,10 @@ public final class FeedCommand extends Command {
             });
   }
 
-  private void serve(Invocation invocation, FeedRequest request) {
+  private void serve(Invocation invocation, FeedRequest request, long budget) {
     AccessCheck privileges =
         new AccessCheck(invocation.identity(), invocation.database(), invocation.command());
-    feeds.serve(
-        request,
+    Feed.Caller caller =
         new Feed.Caller(
             invocation.operation(),
             invocation.userName(),
@@ -122,7 +123,9 @@ public final class FeedCommand extends Command {
               }
             },
             message -> invocation.reply(message.toReply()),
-            invocation::fail));
+            invocation::fail);
+    feeds.serve(
+        request, budget == 0 ? caller : feeds.filling(request, budget, caller, invocation::reply));
   }
 
   private static void checkSet(Value wanted, String own, FeedOrigin origin) {

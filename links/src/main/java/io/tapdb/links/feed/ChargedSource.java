@@ -4,8 +4,10 @@ package io.tapdb.links.feed;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.port.Workers;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
@@ -64,7 +66,7 @@ final class ChargedSource implements FeedSource {
 
   @Override
   public void ask(FeedRequest request, Listener listener) {
-    release();
+    giveBack();
     source.ask(request, new Charging(request, listener));
   }
 
@@ -78,6 +80,16 @@ final class ChargedSource implements FeedSource {
 
   @Override
   public void release() {
+    giveBack();
+    source.release();
+  }
+
+  @Override
+  public Optional<Line> line() {
+    return source.line();
+  }
+
+  private void giveBack() {
     memory.shrink(memory.bytes());
   }
 
@@ -102,12 +114,12 @@ final class ChargedSource implements FeedSource {
     public void received(FeedMessage round) {
       long bytes = round.isLarge() ? round.heapBytes() : 0;
       if (bytes == 0) {
-        release();
+        giveBack();
       }
       if (bytes == 0 || tryReserve(bytes)) {
         listener.received(round);
       } else {
-        release();
+        giveBack();
         listener.waitsForMemory();
         awaitMemory(bytes);
       }
@@ -131,14 +143,14 @@ final class ChargedSource implements FeedSource {
 
     @Override
     public void refused(TapdbException why) {
-      release();
+      giveBack();
       listener.refused(why);
     }
 
     /** An origin that is gone must not keep the memory from other links. */
     @Override
     public void silent(String reason) {
-      release();
+      giveBack();
       listener.silent(reason);
     }
   }

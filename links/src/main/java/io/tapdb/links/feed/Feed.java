@@ -48,7 +48,11 @@ public final class Feed {
       String user,
       Consumer<Namespace> privileges,
       Consumer<FeedMessage> answered,
-      Consumer<RuntimeException> failed) {}
+      Consumer<RuntimeException> failed) {
+    Caller answering(Consumer<FeedMessage> other) {
+      return new Caller(operation, user, privileges, other, failed);
+    }
+  }
 
   Feed(Feeds feeds, FeedContext context, FeedRequest asked, Caller caller) {
     this.feeds = feeds;

@@ -2,6 +2,8 @@
 package io.tapdb.links.feed;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.replica.peer.Line;
+import java.util.Optional;
 
 /** Where a reader gets the rounds of a feed. Thread-safe; no method blocks. */
 public interface FeedSource extends AutoCloseable {
@@ -23,8 +25,13 @@ public interface FeedSource extends AutoCloseable {
   /** Asks for one round, until there is an answer or the source is closed. One at a time. */
   void ask(FeedRequest request, Listener listener);
 
-  /** Says that the reader is done with its last round, as its next request does too. */
+  /** Says that the reader is done with its last round, and will not simply ask for the next. */
   default void release() {}
+
+  /** The line from the origin; empty inside a set, and until it has been measured. */
+  default Optional<Line> line() {
+    return Optional.empty();
+  }
 
   /** Gives up the request in progress; its listener may still be called once. */
   @Override

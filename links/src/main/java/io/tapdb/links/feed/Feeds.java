@@ -5,7 +5,9 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.replica.changestream.StreamScope;
+import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.InternalErrors;
 import io.tapdb.replica.port.NodePorts;
 import java.util.List;
@@ -21,6 +23,7 @@ public final class Feeds {
   private final InternalErrors bugs;
   private final MemoryAccount memory;
   private final ChargedSource.Turns largeRounds;
+  private final MemoryAccount readAhead;
   private final EntrySignal entries;
   private final FeedHolds holds;
   private final NamedReaders readers;
@@ -30,13 +33,15 @@ public final class Feeds {
   /**
    * The feeds of one node.
    *
-   * @param memory is charged for the rounds that this member reads from itself, and for large ones
+   * @param memory is charged for the rounds that this member reads from itself or ahead, and for
+   *     large ones
    */
   public Feeds(FeedContext context, InternalErrors bugs, MemoryAccount memory) {
     this.context = context;
     this.bugs = bugs;
     this.memory = memory;
     this.largeRounds = new ChargedSource.Turns(memory.child("largeRounds", memory.limit() / 3));
+    this.readAhead = memory.child("readAhead", memory.limit() / 2);
     this.entries = new EntrySignal(context.tail());
     this.holds = new FeedHolds(context);
     this.readers = new NamedReaders(context, holds);
@@ -56,13 +61,18 @@ public final class Feeds {
           holds.note(request, message, caller.user());
           caller.answered().accept(message);
         };
-    new Feed(
-            this,
-            context,
-            request,
-            new Feed.Caller(
-                caller.operation(), caller.user(), caller.privileges(), answered, caller.failed()))
-        .look();
+    new Feed(this, context, request, caller.answering(answered)).look();
+  }
+
+  /**
+   * The caller for a request with a {@link FeedReply#budgetIn budget}.
+   *
+   * @param send gets the fields of a reply with several rounds, in place of the caller's answer
+   */
+  public Feed.Caller filling(
+      FeedRequest request, long budget, Feed.Caller caller, Consumer<DocWriter> send) {
+    return caller.answering(
+        first -> new FilledReply(this, context, caller, budget, send).begin(request, first));
   }
 
   private static void checkReplicated(FeedSubject subject) {
@@ -99,9 +109,9 @@ public final class Feeds {
   /** A source of feeds of another set. */
   public FeedSource connect(OriginAddress address) {
     NodePorts ports = context.ports();
-    return charged(
-        new OriginSet(
-            address, ports.otherSets().by(address.route()), ports.workers(), ports.clock()));
+    Peers peers = ports.otherSets().by(address.route());
+    OriginSet origin = new OriginSet(address, peers, ports.workers(), ports.clock());
+    return charged(new ReadAhead(origin, readAhead, ports.workers()));
   }
 
   private FeedSource charged(FeedSource source) {

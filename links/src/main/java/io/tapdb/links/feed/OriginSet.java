@@ -6,85 +6,82 @@ import io.tapdb.document.TransientError;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.NodeClock;
 import io.tapdb.replica.port.Workers;
+import java.util.Optional;
 
 /** Reads feeds from another set, from whichever of its members answers. Thread-safe. */
-public final class OriginSet implements FeedSource {
+public final class OriginSet {
   /** The fields of a command that say which set it is meant for. */
   public static final String SET_NAME = "setName";
 
   public static final String SET_ID = "setId";
 
-  private static final long MIN_TIMEOUT_MILLIS = 3000;
-  private static final long MAX_TIMEOUT_MILLIS = 200_000;
-
-  /** Covers the election timeout, which a primary with only an arbiter left has to wait out. */
-  private static final long PROOF_MILLIS = 60_000;
-
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 800;
-  private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final Doc PING = new DocWriter().put("ping", 1).build();
 
   private final OriginAddress address;
   private final Peers peers;
+  private final OriginCalls calls;
   private final Workers workers;
   private final NodeClock clock;
   private final MemberChoice choice;
 
-  /** How long an answer may take beyond the origin's own wait; grows on slow networks. */
-  private long answerTimeoutMillis = MIN_TIMEOUT_MILLIS;
+  /** Null if no request is wanted any more. */
+  private volatile Attempts latest;
 
-  private volatile boolean closed;
+  /** As {@link FeedSource.Listener}, for a whole reply. */
+  interface Listener {
+    void received(FeedReply reply, long tookNanos);
 
-  public OriginSet(OriginAddress address, Peers peers, Workers workers, NodeClock clock) {
+    void refused(TapdbException why);
+
+    void silent(String reason);
+  }
+
+  OriginSet(OriginAddress address, Peers peers, Workers workers, NodeClock clock) {
     this.address = address;
     this.peers = peers;
+    this.calls = new OriginCalls(peers, workers, clock);
     this.workers = workers;
     this.clock = clock;
     this.choice = new MemberChoice(address);
   }
 
-  @Override
-  public void ask(FeedRequest request, Listener listener) {
-    new Attempts(address.direct() ? request.current(false) : request, listener).send();
+  /**
+   * Asks until there is an answer, or the request is abandoned. One at a time.
+   *
+   * @param budget the {@link FeedReply#BUDGET} of the first attempt, or 0. The others have none,
+   *     since the size of the reply may be why it has failed
+   */
+  void ask(FeedRequest request, long budget, Listener listener) {
+    Attempts attempts = new Attempts(address.direct() ? request.current(false) : request, listener);
+    latest = attempts;
+    attempts.send(budget);
   }
 
-  @Override
-  public void close() {
-    closed = true;
+  /** Gives up the request in progress; its listener may still be called once. */
+  void abandon() {
+    latest = null;
   }
 
-  private synchronized void answered(FeedOrigin origin, long tookMillis) {
+  /** The line from the member that is asked. */
+  Optional<Line> line() {
+    return peers.line(current());
+  }
+
+  private synchronized HostPort current() {
+    return choice.current();
+  }
+
+  private synchronized void answered(FeedOrigin origin) {
     choice.answered(origin, clock.nanos());
-    if (tookMillis < answerTimeoutMillis / 4) {
-      answerTimeoutMillis = Math.max(MIN_TIMEOUT_MILLIS, answerTimeoutMillis / 2);
-    }
   }
 
   private synchronized boolean allFailed() {
     return choice.failed(clock.nanos());
-  }
-
-  private synchronized void bePatient() {
-    answerTimeoutMillis = Math.min(MAX_TIMEOUT_MILLIS, 2 * answerTimeoutMillis);
-  }
-
-  /** A member that misses its time but answers a ping needs longer for a round. */
-  private void checkSlow(HostPort host, Runnable ifSlow) {
-    peers.call(
-        host,
-        PING,
-        MIN_TIMEOUT_MILLIS,
-        Peers.ReplyListener.of(
-            reply -> {
-              ifSlow.run();
-            },
-            reason -> {
-              // unreachable, not slow
-            }));
   }
 
   /** The calls for one request, one after the other. */
@@ -93,42 +90,35 @@ public final class OriginSet implements FeedSource {
     private final Listener listener;
     private HostPort host;
     private long sentNanos;
-    private long timeoutMillis;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
 
     /** A refusal that stands unless another member answers. */
     private TapdbException refusal;
-
-    /** A member that is up, and presumably needs its time to prove that it is the primary. */
-    private volatile HostPort proving;
 
     Attempts(FeedRequest request, Listener listener) {
       this.request = request;
       this.listener = listener;
     }
 
-    void send() {
-      if (closed) {
+    void send(long budget) {
+      if (latest != this) {
         return;
       }
       DocWriter command = new DocWriter().copyAll(request.toDoc());
+      if (budget > 0) {
+        command.put(FeedReply.BUDGET, budget);
+      }
       synchronized (OriginSet.this) {
         host = choice.current();
-        timeoutMillis =
-            request.waitMillis() + answerTimeoutMillis + (host.equals(proving) ? PROOF_MILLIS : 0);
         command.put(SET_NAME, address.setName()).put(SET_ID, choice.requiredSetId());
       }
       sentNanos = clock.nanos();
-      peers.call(host, command.build(), timeoutMillis, this);
-    }
-
-    private long tookMillis() {
-      return (clock.nanos() - sentNanos) / NANOS_PER_MILLI;
+      calls.call(host, command.build(), request.waitMillis(), this);
     }
 
     @Override
     public void replied(Doc reply) {
-      if (closed) {
+      if (latest != this) {
         return;
       }
       TapdbException error = OriginErrors.in(reply, host);
@@ -136,18 +126,19 @@ public final class OriginSet implements FeedSource {
         refusedBy(error);
         return;
       }
-      FeedMessage message;
+      FeedReply rounds;
       try {
-        message = FeedMessage.parse(reply);
+        rounds = FeedReply.parse(reply);
       } catch (TapdbException malformed) {
         refusedBy(malformed);
         return;
       }
-      answered(message.origin(), tookMillis());
-      if (request.current() && !message.origin().leads()) {
-        askPrimary(message.origin());
+      FeedOrigin origin = rounds.last().origin();
+      answered(origin);
+      if (request.current() && !origin.leads()) {
+        askPrimary(origin);
       } else {
-        listener.received(message);
+        listener.received(rounds, clock.nanos() - sentNanos);
       }
     }
 
@@ -179,21 +170,15 @@ public final class OriginSet implements FeedSource {
 
     @Override
     public void failed(String reason) {
-      if (closed) {
-        return;
+      if (latest == this) {
+        listener.silent(host + ": " + reason);
+        tryNext();
       }
-      if (tookMillis() >= timeoutMillis - timeoutMillis / 10) {
-        HostPort late = host;
-        boolean mayProve = request.current() && !late.equals(proving);
-        checkSlow(late, mayProve ? () -> proving = late : OriginSet.this::bePatient);
-      }
-      listener.silent(host + ": " + reason);
-      tryNext();
     }
 
     private void tryNext() {
       if (!allFailed()) {
-        workers.execute(this::send);
+        workers.execute(() -> send(0));
       } else if (refusal != null) {
         listener.refused(refusal);
       } else {
@@ -202,7 +187,7 @@ public final class OriginSet implements FeedSource {
     }
 
     private void sendLater() {
-      workers.schedule(pauseMillis, this::send);
+      workers.schedule(pauseMillis, () -> send(0));
       pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
     }
   }

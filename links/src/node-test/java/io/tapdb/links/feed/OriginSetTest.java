@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tapdb.document.ErrorCode;
+import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Json;
@@ -39,12 +40,17 @@ class OriginSetTest {
     final List<String> asked = new ArrayList<>();
     Doc lastCommand;
     long answerMillis;
+    long pingMillis;
 
     @Override
     public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
       Doc reply = replies.get(to.host());
       if (command.has("ping")) {
-        listener.replied(Json.parse("{ok: 1}"));
+        if (reply == null) {
+          threads.schedule(timeoutMillis, () -> listener.failed("no answer"));
+        } else {
+          threads.schedule(pingMillis, () -> listener.replied(Json.parse("{ok: 1}")));
+        }
         return;
       }
       asked.add(to.host());
@@ -93,11 +99,12 @@ class OriginSetTest {
     members.replies.put(host, Json.parse("{ok: 0, errmsg: 'no', code: " + code + "}"));
   }
 
-  private OriginSet set(String address) {
-    return new OriginSet(OriginAddress.parse(address), members, threads, clock);
+  private FeedSource set(String address) {
+    OriginSet set = new OriginSet(OriginAddress.parse(address), members, threads, clock);
+    return new ReadAhead(set, MemoryAccount.root("readAhead", 0), threads);
   }
 
-  private Outcome ask(OriginSet set) {
+  private Outcome ask(FeedSource set) {
     Outcome outcome = new Outcome();
     set.ask(REQUEST, outcome);
     threads.advance(1);
@@ -107,7 +114,7 @@ class OriginSetTest {
   @Test
   void movesToThePrimaryAndAwayFromItWithoutAPause() {
     List.of("a", "b", "c").forEach(host -> answers(host, "b"));
-    OriginSet set = set("a:1");
+    FeedSource set = set("a:1");
     ask(set);
     ask(set);
     assertThat(members.lastCommand.get(OriginSet.SET_ID).string()).isEqualTo("ID");
@@ -125,7 +132,7 @@ class OriginSetTest {
   void aDirectConnectionStaysWithItsHostUntilThatAnswers() {
     answers("a", "b");
     answers("b", "b");
-    OriginSet set = set("tapdb://a:1/db.c?directConnection=true");
+    FeedSource set = set("tapdb://a:1/db.c?directConnection=true");
     ask(set);
     refuses("a", 13436);
     Outcome outcome = ask(set);
@@ -167,8 +174,30 @@ class OriginSetTest {
   }
 
   @Test
+  void waitsForOneOfSeveralSlowMembersThatAreFarAway() {
+    List.of("a", "b", "c").forEach(host -> answers(host, "a"));
+    members.answerMillis = 100_000;
+    members.pingMillis = 500;
+    Outcome outcome = ask(set("a:1,b:1,c:1"));
+    threads.advance(120_000);
+    assertThat(outcome.message).isNotNull();
+  }
+
+  @Test
+  void leavesASlowMemberAsSoonAsItAnswersNoPing() {
+    answers("a", "a");
+    members.answerMillis = 100_000;
+    Outcome outcome = ask(set("a:1"));
+    threads.advance(30_000);
+    assertThat(outcome.silences).hasSize(1);
+    members.replies.remove("a");
+    threads.advance(6000);
+    assertThat(outcome.silences).hasSizeGreaterThan(1);
+  }
+
+  @Test
   void asksNoMoreOnceItIsClosed() {
-    OriginSet set = set("a:1");
+    FeedSource set = set("a:1");
     ask(set);
     set.close();
     threads.advance(60_000);
