@@ -7,6 +7,7 @@ import io.tapdb.document.TransientError;
 import io.tapdb.links.feed.FeedMessage;
 import io.tapdb.links.feed.FeedRequest;
 import io.tapdb.links.feed.FeedSource;
+import io.tapdb.links.feed.LineLoad;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.port.NodeClock;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ final class OriginReader {
   private static final long FIRST_SECONDS = 30;
   private static final long LATER_SECONDS = 120;
   private static final long WAIT_MILLIS = 100;
+  private static final String NO_ANSWER = "no answer";
 
   private final FeedSource source;
   private final NodeClock clock;
@@ -33,7 +35,7 @@ final class OriginReader {
   /** Asks for one round; the answer comes on any thread. */
   void ask(FeedRequest request, Consumer<FeedMessage> received, Consumer<TapdbException> refused) {
     askedNanos = clock.nanos();
-    silence = "no answer";
+    silence = NO_ANSWER;
     source.ask(
         // later rounds continue the first, so only that can be out of date
         request.waiting(WAIT_MILLIS).current(request.position().after().equals(OpTime.NULL)),
@@ -67,14 +69,21 @@ final class OriginReader {
         });
   }
 
-  /** Throws if a request has been unanswered for too long. */
+  /** Throws if a request has been unanswered for too long, and its answer is not arriving. */
   void checkTimeout() {
     String reason = silence;
+    if (reason != null && isArriving(!reason.equals(NO_ANSWER))) {
+      askedNanos = clock.nanos();
+    }
     if (reason != null && clock.nanos() - askedNanos > timeoutSeconds * 1_000_000_000) {
       throw new TapdbException(
           ErrorCode.HOST_UNREACHABLE,
           origin + " has not answered for " + timeoutSeconds + " s: " + reason);
     }
+  }
+
+  private boolean isArriving(boolean hasFailed) {
+    return source.line().filter(line -> LineLoad.carriesAnswer(line, hasFailed)).isPresent();
   }
 
   void close() {

@@ -100,6 +100,7 @@ final class ClusterStatus {
         .put("error", link.error().isEmpty() ? Value.MISSING : Value.of(link.error()))
         .put("lagSeconds", link.lag() == null ? Value.NULL : Value.of(link.lag().seconds()))
         .putCount("lastFinishedTaskId", link.row().task());
+    link.writeLine(reply);
     replication.progress().write(link.row(), reply);
     reply.putDocs("tasks", TaskRows.of(link, tasks));
     link.writeSkipped(reply);

@@ -5,6 +5,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.election.config.Member;
 import io.tapdb.engine.link.LinkState;
+import io.tapdb.links.feed.LineLoad;
 import io.tapdb.links.run.LinkLabel;
 import io.tapdb.links.run.LinkStatus;
 import io.tapdb.links.run.Links;
@@ -22,9 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Finds links that have stopped or fail, and members that would run them differently. */
+/** Finds links that have stopped, fail or lag, and members that would run them differently. */
 public final class LinkHealth {
   private static final long TIMEOUT_MILLIS = 500;
+  private static final long BEHIND_SECONDS = 10;
 
   /** What a new primary must share with the old one for cluster replication to go on. */
   private static final List<String> PARAMETERS =
@@ -112,7 +114,8 @@ public final class LinkHealth {
     return findings;
   }
 
-  private static void check(LinkStatus link, List<Finding> into) {
+  /** Adds the finding about one link, if there is any. */
+  public static void check(LinkStatus link, List<Finding> into) {
     LinkLabel label = link.label();
     String subject = "the link from " + label.origin() + " to " + label.target();
     DocWriter facts = new DocWriter().put("origin", label.origin()).put("target", label.target());
@@ -132,7 +135,23 @@ public final class LinkHealth {
                   : Remedies.startLink(label.target(), label.origin())));
     } else if (link.state() == LinkState.ENABLED && !link.error().isEmpty()) {
       into.add(new Finding("linkWaits", subject + " waits: " + link.error(), facts.build()));
+    } else if (link.state() == LinkState.ENABLED && isBehindFullLine(link)) {
+      String text =
+          subject
+              + " is "
+              + link.lag().seconds()
+              + " s behind because the line from its origin is full: it carries "
+              + LineLoad.describe(link.line());
+      link.writeLine(facts.put("lagSeconds", link.lag().seconds()));
+      into.add(new Finding("linkBehind", text, facts.build()));
     }
+  }
+
+  private static boolean isBehindFullLine(LinkStatus link) {
+    return link.lag() != null
+        && link.lag().seconds() >= BEHIND_SECONDS
+        && link.line() != null
+        && LineLoad.isFull(link.line());
   }
 
   private void compare(MemberPoll.Answer answer, List<Finding> into) {

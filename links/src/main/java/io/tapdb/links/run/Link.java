@@ -118,7 +118,7 @@ final class Link {
   }
 
   LinkStatus status(LinkRow stored) {
-    return pulse.addTo(LinkStatus.of(definition, stored, host.setId()));
+    return pulse.addTo(LinkStatus.of(definition, stored, host.setId()), rounds.line().orElse(null));
   }
 
   private void begin() {

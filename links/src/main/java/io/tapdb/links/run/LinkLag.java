@@ -38,6 +38,11 @@ public record LinkLag(long documents, long seconds, int copiedPercent, OpTime or
     return of(answer, row, documents, waiting.since(row));
   }
 
+  /** The lag of a link whose next round has been on its way for so long. */
+  LinkLag atLeast(long waitedSeconds) {
+    return new LinkLag(documents, Math.max(seconds, waitedSeconds), copiedPercent, originCommitted);
+  }
+
   static long changesIn(FeedMessage round) {
     return round.entries().stream().mapToLong(entry -> entry.operations().size()).sum();
   }

@@ -6,6 +6,8 @@ import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkState;
 import io.tapdb.links.feed.FeedCollection;
 import io.tapdb.links.feed.FeedMessage;
+import io.tapdb.links.feed.LineLoad;
+import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.port.NodeClock;
 import java.util.Objects;
 import java.util.UUID;
@@ -102,9 +104,17 @@ final class LinkPulse {
     hasStopped = attempts.areExhausted();
   }
 
-  /** Adds what the row does not say. */
-  synchronized LinkStatus addTo(LinkStatus stored) {
-    boolean isSilent = isAsking && clock.nanos() - askedNanos > SILENCE_NANOS;
+  /**
+   * Adds what the row does not say.
+   *
+   * @param line null if it is unknown
+   */
+  synchronized LinkStatus addTo(LinkStatus stored, Line line) {
+    long waitedNanos = isAsking ? clock.nanos() - askedNanos : 0;
+    boolean isLate = waitedNanos > SILENCE_NANOS;
+    boolean isSilent =
+        isLate && (line == null || !LineLoad.carriesAnswer(line, !silence.isEmpty()));
+    LinkLag known = isLate && lag != null ? lag.atLeast(waitedNanos / 1_000_000_000) : lag;
     boolean isEnabled = stored.state() == LinkState.ENABLED;
     String trouble = isEnabled ? waitsFor : stored.waitsFor();
     if (isSilent) {
@@ -120,7 +130,8 @@ final class LinkPulse {
         isEnabled && hasStopped ? LinkState.STOPPED : stored.state(),
         isEnabled ? failure : stored.failure(),
         trouble,
-        isSilent || isStuck ? null : lag,
+        isSilent || isStuck ? null : known,
+        line,
         lastSeenMillis,
         history);
   }

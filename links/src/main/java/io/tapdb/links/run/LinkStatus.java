@@ -6,6 +6,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.engine.link.LinkCounts;
 import io.tapdb.engine.link.LinkRow;
 import io.tapdb.engine.link.LinkState;
+import io.tapdb.replica.peer.Line;
 
 /**
  * A link as this member knows it. Only the member that runs it knows more than its row.
@@ -15,6 +16,7 @@ import io.tapdb.engine.link.LinkState;
  * @param failure the task that fails or has stopped the link; null if there is none
  * @param waitsFor what else keeps it from getting on; empty if nothing does
  * @param lag null if it is unknown
+ * @param line from an origin in another set; null if it is unknown
  * @param lastSeenMillis when the origin last answered; 0 if it has not
  * @param history null unless this member runs the link
  */
@@ -25,6 +27,7 @@ public record LinkStatus(
     LinkFailure failure,
     String waitsFor,
     LinkLag lag,
+    Line line,
     long lastSeenMillis,
     TaskHistory history) {
 
@@ -41,6 +44,7 @@ public record LinkStatus(
                 + definition.label().startCommand()
                 + " lets it go on here"
             : "",
+        null,
         null,
         0,
         null);
@@ -82,7 +86,15 @@ public record LinkStatus(
         .put("missed", counts.missed())
         .put("differed", counts.differed())
         .put("failures", history == null ? 0L : history.failures());
+    writeLine(into);
     definition.describe(into);
+  }
+
+  /** Writes the line from the origin, if it is known. */
+  public void writeLine(DocWriter into) {
+    if (line != null) {
+      into.put("line", line.toDoc());
+    }
   }
 
   /** Writes the changes that were skipped. */

@@ -5,6 +5,8 @@ import io.tapdb.document.TapdbException;
 import io.tapdb.links.feed.FeedMessage;
 import io.tapdb.links.feed.FeedRequest;
 import io.tapdb.links.feed.FeedSource;
+import io.tapdb.replica.peer.Line;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,7 +22,7 @@ final class Rounds {
   private final Supplier<FeedSource> connect;
   private final LinkExecutor executor;
   private final LinkPulse pulse;
-  private FeedSource source;
+  private volatile FeedSource source;
   private boolean isAsking;
   private Answer ready;
   private Consumer<Answer> taker;
@@ -87,6 +89,12 @@ final class Rounds {
     if (answer != null) {
       then.accept(answer);
     }
+  }
+
+  /** The line from the origin; from any thread. */
+  Optional<Line> line() {
+    FeedSource open = source;
+    return open == null ? Optional.empty() : open.line();
   }
 
   /** Forgets the request and its answer. */
