@@ -13,7 +13,7 @@ import io.tapdb.perf.mongodb.SteadyBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.search.SearchBenchmark;
 import io.tapdb.perf.series.SeriesBenchmark;
-import io.tapdb.perf.set.DistanceBenchmark;
+import io.tapdb.perf.set.DelayBenchmark;
 import io.tapdb.perf.set.FailoverBenchmark;
 import io.tapdb.perf.set.FlowBenchmark;
 import io.tapdb.perf.set.LinkBenchmark;
@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
       SearchBenchmark.class,
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
-      DistanceBenchmark.class,
+      DelayBenchmark.class,
       ChecksBenchmark.class,
       SerialBenchmark.class,
       LinkBenchmark.class,

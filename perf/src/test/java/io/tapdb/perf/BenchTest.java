@@ -276,7 +276,7 @@ class BenchTest {
   void aSetIsMeasuredWithDistantMembers() throws IOException {
     List<Document> findings =
         run(
-            "distance",
+            "delay",
             "--trial",
             "--trips=40",
             "--warm-up=1",

@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
 
 /** Measures a set whose members are in different data centres, in turns with no delay. */
 @Command(
-    name = "distance",
+    name = "delay",
     description = "Measures majority writes, catching up and initial sync with distant members.",
     mixinStandardHelpOptions = true)
-public final class DistanceBenchmark implements Callable<Integer> {
+public final class DelayBenchmark implements Callable<Integer> {
   private static final String NEAR = "0";
   private static final double MAX_TRIPS = 1.2;
   private static final double MIN_SHARE = 0.8;
@@ -54,8 +54,8 @@ public final class DistanceBenchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    report = options.report("distance");
-    try (TemporaryDirectory directory = TemporaryDirectory.of("distance");
+    report = options.report("delay");
+    try (TemporaryDirectory directory = TemporaryDirectory.of("delay");
         DistantSet started = new DistantSet(directory.path())) {
       set = started;
       set.initiate();
