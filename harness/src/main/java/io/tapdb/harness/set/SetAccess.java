@@ -69,7 +69,7 @@ public final class SetAccess {
   }
 
   /** The options of every node. */
-  List<String> options() {
+  public List<String> options() {
     return options;
   }
 
