@@ -136,13 +136,15 @@ public final class LabNodes implements AutoCloseable {
     hosts.forEach(this::awaitStarted);
     Document config =
         new Document("_id", set).append("members", List.of(members)).append("settings", settings);
-    stranger(first).getDatabase("admin").runCommand(new Document("replSetInitiate", config));
+    // on a busy machine, the first heartbeat may come too late
+    Document initiate = new Document("replSetInitiate", config);
+    await(first, "to initiate", () -> hello(first).containsKey("setName") || anonymous(first, initiate) != null);
     await(first, "to be primary", () -> isPrimary(first));
     Document user =
         new Document("createUser", USER)
             .append("pwd", access.password())
             .append("roles", List.of("root"));
-    stranger(first).getDatabase("admin").runCommand(user);
+    anonymous(first, user);
     for (int host : hosts) {
       await(host, "to serve", () -> host == first || isSecondary(host));
       await(host, "to know the user", () -> admin(host, new Document("ping", 1)) != null);
@@ -157,7 +159,8 @@ public final class LabNodes implements AutoCloseable {
     config
         .getList("members", Document.class)
         .add(member(host).append("priority", 0).append("votes", 0));
-    admin(primary, new Document("replSetReconfig", config));
+    Document reconfigure = new Document("replSetReconfig", config);
+    await(primary, "to add a member", () -> admin(primary, reconfigure) != null);
   }
 
   public void awaitStarted(int host) {
@@ -197,7 +200,7 @@ public final class LabNodes implements AutoCloseable {
   }
 
   private Document hello(int host) {
-    return stranger(host).getDatabase("admin").runCommand(new Document("hello", 1));
+    return anonymous(host, new Document("hello", 1));
   }
 
   public Document admin(int host, Document command) {
@@ -212,8 +215,8 @@ public final class LabNodes implements AutoCloseable {
         host, unused -> MongoClients.create(settings(host).credential(user).build()));
   }
 
-  private MongoClient stranger(int host) {
-    return strangers.computeIfAbsent(host, unused -> MongoClients.create(settings(host).build()));
+  private Document anonymous(int host, Document command) {
+    return strangers.computeIfAbsent(host, unused -> MongoClients.create(settings(host).build())).getDatabase("admin").runCommand(command);
   }
 
   private MongoClientSettings.Builder settings(int host) {
