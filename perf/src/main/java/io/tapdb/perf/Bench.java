@@ -5,6 +5,7 @@ import io.tapdb.perf.access.AccessBenchmark;
 import io.tapdb.perf.against.AgainstBenchmark;
 import io.tapdb.perf.backup.BackupBenchmark;
 import io.tapdb.perf.checks.ChecksBenchmark;
+import io.tapdb.perf.distance.DistanceBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Option;
       AgainstBenchmark.class,
       ReplicationBenchmark.class,
       DelayBenchmark.class,
+      DistanceBenchmark.class,
       ChecksBenchmark.class,
       SerialBenchmark.class,
       LinkBenchmark.class,

@@ -4,11 +4,13 @@ package io.tapdb.perf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tapdb.harness.lab.Lab;
 import io.tapdb.harness.s3.S3Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
@@ -291,6 +293,23 @@ class BenchTest {
             "one of 50 a second, 40 ms apart",
             "catching up, 40 ms apart",
             "initial sync, 40 ms apart");
+  }
+
+  @Test
+  @Tag("soak")
+  void eachKindOfRowIsMeasuredOnTheLinesOfALab() throws IOException {
+    Optional<String> obstacle = Lab.obstacle();
+    assumeTrue(obstacle.isEmpty(), obstacle::get);
+    String rows = "--rows=a link|log text|standby|backup|write";
+    assertThat(run("distance", "--trial", "--scale=0.02", "--stagger=0", "--without-mongodb", rows))
+        .extracting(finding -> finding.getString("name"))
+        .contains(
+            "narrow: a link, 15 MB at once, 8 Mbit/s",
+            "bytes: log text",
+            "long: plain TCP",
+            "long: standby",
+            "long: backup",
+            "write: beside an initial sync");
   }
 
   /** Fails when a method by which a stage is recognised gets another name. */
