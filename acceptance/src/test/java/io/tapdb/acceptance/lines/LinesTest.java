@@ -120,7 +120,9 @@ class LinesTest {
     nodes.await(
         2,
         "to go on with host 3",
-        () -> far.stream().anyMatch(host -> nodes.isPrimary(host) && writes(host, WriteConcern.MAJORITY)));
+        () ->
+            far.stream()
+                .anyMatch(host -> nodes.isPrimary(host) && writes(host, WriteConcern.MAJORITY)));
 
     nodes.lab().connect(List.of(1), far, NARROW);
     nodes.await(1, "to roll back", () -> collection(1, "scans").countDocuments() == 0);

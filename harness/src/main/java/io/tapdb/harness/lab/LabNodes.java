@@ -138,7 +138,10 @@ public final class LabNodes implements AutoCloseable {
         new Document("_id", set).append("members", List.of(members)).append("settings", settings);
     // on a busy machine, the first heartbeat may come too late
     Document initiate = new Document("replSetInitiate", config);
-    await(first, "to initiate", () -> hello(first).containsKey("setName") || anonymous(first, initiate) != null);
+    await(
+        first,
+        "to initiate",
+        () -> hello(first).containsKey("setName") || anonymous(first, initiate) != null);
     await(first, "to be primary", () -> isPrimary(first));
     Document user =
         new Document("createUser", USER)
@@ -216,7 +219,10 @@ public final class LabNodes implements AutoCloseable {
   }
 
   private Document anonymous(int host, Document command) {
-    return strangers.computeIfAbsent(host, unused -> MongoClients.create(settings(host).build())).getDatabase("admin").runCommand(command);
+    return strangers
+        .computeIfAbsent(host, unused -> MongoClients.create(settings(host).build()))
+        .getDatabase("admin")
+        .runCommand(command);
   }
 
   private MongoClientSettings.Builder settings(int host) {

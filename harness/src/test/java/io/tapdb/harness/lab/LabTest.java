@@ -59,7 +59,8 @@ class LabTest {
     try (Lab lab = new Lab(directory, 3)) {
       lab.connect(1, 2, Line.DEAD);
       BooleanSupplier hasArrived = lab.pour(1, 2, BYTES);
-      assertThat(Waiting.holdsWithin(LONGEST, Duration.ofMillis(5), () -> lab.sent(1) > 0)).isTrue();
+      assertThat(Waiting.holdsWithin(LONGEST, Duration.ofMillis(5), () -> lab.sent(1) > 0))
+          .isTrue();
       pour(lab, 3);
       assertThat(lab.received(2)).isZero();
       lab.connect(1, 2, Line.PERFECT);

@@ -95,7 +95,8 @@ public final class DistanceBenchmark implements Callable<Integer> {
     long longBytes = (long) (megabytes * 1e6 * scale);
     List<Row> waiting = chosen(Row.waiting(scale));
     List<Row> filling = chosen(Row.filling(longLine, longBytes));
-    List<String> writes = Stream.of(Verdicts.ALONE, Verdicts.BESIDE_SYNC).filter(rows.asPredicate()).toList();
+    List<String> writes =
+        Stream.of(Verdicts.ALONE, Verdicts.BESIDE_SYNC).filter(rows.asPredicate()).toList();
     List<String> names = new ArrayList<>();
     Stream.concat(waiting.stream(), filling.stream()).map(Row::name).forEach(names::add);
     names.addAll(writes);
@@ -117,7 +118,8 @@ public final class DistanceBenchmark implements Callable<Integer> {
     try (TemporaryDirectory directory = TemporaryDirectory.of("distance")) {
       TestCa authority = TestCa.create(directory.path(), "ca");
       ca = authority.file();
-      certificate = authority.request("CN=member,O=Lab").hosts(LabNodes.addresses()).issue("member").file();
+      certificate =
+          authority.request("CN=member,O=Lab").hosts(LabNodes.addresses()).issue("member").file();
       measureTogether(waiting);
       if (!filling.isEmpty()) {
         report.line("the long line: " + megabits + " Mbit/s, " + trip + " ms");
@@ -137,7 +139,8 @@ public final class DistanceBenchmark implements Callable<Integer> {
 
   private void begin(Report report) throws IOException {
     verdicts = new Verdicts(report);
-    String build = launcher == null ? NodeUnderTest.launcher() : launcher.toAbsolutePath().toString();
+    String build =
+        launcher == null ? NodeUnderTest.launcher() : launcher.toAbsolutePath().toString();
     products.add(new Installation.OfTapDb(build));
     if (!isAlone) {
       MongoDb.installed()
@@ -204,7 +207,10 @@ public final class DistanceBenchmark implements Callable<Integer> {
     Line line = new Line(writeMegabits, writeTrip, 0);
     long bytes = (long) (8 * line.bytesPerSecond() * scale);
     Optional<DistantWrites.Result> result =
-        inLab("write", product, it -> new DistantWrites(it, Duration.ofSeconds(wait)).measure(line, bytes));
+        inLab(
+            "write",
+            product,
+            it -> new DistantWrites(it, Duration.ofSeconds(wait)).measure(line, bytes));
     if (result.isPresent()) {
       verdicts.showWrites(product.name(), line, result.get());
       if (product instanceof Installation.OfTapDb) {

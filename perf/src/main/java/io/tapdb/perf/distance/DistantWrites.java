@@ -38,7 +38,8 @@ final class DistantWrites {
    * @param besideTcp shows the queue that any full connection makes
    * @param sync the initial sync beside which {@code besideSync} was measured
    */
-  record Result(Latency near, Latency alone, Latency besideTcp, Latency besideSync, Crossing sync) {}
+  record Result(
+      Latency near, Latency alone, Latency besideTcp, Latency besideSync, Crossing sync) {}
 
   private final LabNodes nodes;
   private final Lab lab;
@@ -115,6 +116,7 @@ final class DistantWrites {
         .client(PRIMARY)
         .getDatabase("shop")
         .getCollection(name)
-        .withWriteConcern(WriteConcern.MAJORITY.withWTimeout(longest.toSeconds(), TimeUnit.SECONDS));
+        .withWriteConcern(
+            WriteConcern.MAJORITY.withWTimeout(longest.toSeconds(), TimeUnit.SECONDS));
   }
 }

@@ -46,7 +46,12 @@ record Row(Kind kind, String title, Line line, boolean isForBoth, Work work) {
     return List.of(
         narrow("initial sync of 20 MB, 1.5 Mbit/s", Line.of(1.5), it -> it.initialSync(photos)),
         narrow("5,000 documents of 1 KB, 80 ms, 2 % loss", new Line(0, 80, 0.02), writing(small)),
-        new Row(Kind.NARROW, "a link, 15 MB at once, 8 Mbit/s", Line.of(8), false, it -> it.link(large)),
+        new Row(
+            Kind.NARROW,
+            "a link, 15 MB at once, 8 Mbit/s",
+            Line.of(8),
+            false,
+            it -> it.link(large)),
         narrow("a document of 15 MB, 8 Mbit/s", Line.of(8), writing(large)),
         bytes("orders", Payload.orders(scaled(10_000, scale))),
         bytes("log text", Payload.logText(scaled(2000, scale))),

@@ -29,7 +29,9 @@ final class Verdicts {
   /** Prints a row of one product. */
   void show(String name, String product, Line line, Crossing it) {
     String ideal =
-        line.megabits() == 0 ? "" : text("; the line needs %.1f s", it.needed() / line.bytesPerSecond());
+        line.megabits() == 0
+            ? ""
+            : text("; the line needs %.1f s", it.needed() / line.bytesPerSecond());
     report.line(
         text("%-62s %-8s", name, product)
             + text("%s%.1f s", it.hasEnded() ? "" : "NOT ENDED after ", it.seconds())
@@ -53,7 +55,9 @@ final class Verdicts {
             .map(each -> text("%s %.2f", each.getKey(), each.getValue()))
             .collect(Collectors.joining(", "));
     String speed =
-        it.hasEnded() ? text(": %.0f Mbit/s, %.2f of plain TCP", rate(it) * 8e-6, rate(it) / rate(tcp)) : "";
+        it.hasEnded()
+            ? text(": %.0f Mbit/s, %.2f of plain TCP", rate(it) * 8e-6, rate(it) / rate(tcp))
+            : "";
     report.line(text("    flowing for %.1f s%s; cores: %s", it.flowingSeconds(), speed, cores));
   }
 
@@ -100,7 +104,11 @@ final class Verdicts {
   }
 
   private void showWrite(
-      String name, String product, Line line, DistantWrites.Latency it, DistantWrites.Latency near) {
+      String name,
+      String product,
+      Line line,
+      DistantWrites.Latency it,
+      DistantWrites.Latency near) {
     double trips = trips(line, it, near);
     report.line(
         text("%-62s %-8s%.1f ms, %.2f round trips more", name, product, it.median(), trips)
@@ -117,7 +125,10 @@ final class Verdicts {
     String unit = " round trips more";
     report.targets().atMost(ALONE, MAX_TRIPS, trips(line, it.alone(), it.near()), unit);
     report.targets().atMost(BESIDE_SYNC, MAX_TRIPS, trips(line, it.besideSync(), it.near()), unit);
-    report.targets().condition(BESIDE_SYNC + ": that ends", it.sync().hasEnded(), text("%.1f s", it.sync().seconds()));
+    report
+        .targets()
+        .condition(
+            BESIDE_SYNC + ": that ends", it.sync().hasEnded(), text("%.1f s", it.sync().seconds()));
   }
 
   private static double trips(Line line, DistantWrites.Latency it, DistantWrites.Latency near) {
@@ -130,7 +141,9 @@ final class Verdicts {
     if (why.getCause() != null) {
       report.line("    because of " + why.getCause());
     }
-    report.targets().condition(name + ": runs on " + product, false, why.getClass().getSimpleName());
+    report
+        .targets()
+        .condition(name + ": runs on " + product, false, why.getClass().getSimpleName());
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on this class path
