@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -172,17 +173,18 @@ public final class LabNodes implements AutoCloseable {
 
   /** Waits for something that a server is about to do, and fails with its log. */
   public void await(int host, String what, BooleanSupplier condition) {
+    Process server = Objects.requireNonNull(servers.get(host), "a started server");
     AtomicReference<MongoException> last = new AtomicReference<>();
     BooleanSupplier isOver =
         () -> {
           try {
-            return !servers.get(host).isAlive() || condition.getAsBoolean();
+            return !server.isAlive() || condition.getAsBoolean();
           } catch (MongoException notYet) {
             last.set(notYet);
             return false;
           }
         };
-    if (!Waiting.holdsWithin(LONGEST_SETUP, LOOK, isOver) || !servers.get(host).isAlive()) {
+    if (!Waiting.holdsWithin(LONGEST_SETUP, LOOK, isOver) || !server.isAlive()) {
       throw new IllegalStateException(
           "host " + host + " has failed " + what + ":\n" + lab.lastWords("host " + host),
           last.get());

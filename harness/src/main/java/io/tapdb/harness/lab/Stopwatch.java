@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Measures a {@link Crossing}, with the bytes that a host receives from now on. */
+/** Measures a {@link Crossing}, with the time and the bytes at a host from now on. */
 public final class Stopwatch {
   /** More than handshakes and heartbeats need. */
   private static final int FLOWING_BYTES = 100_000;
@@ -18,6 +18,7 @@ public final class Stopwatch {
   private final Lab lab;
   private final int host;
   private final long before;
+  private final long begun = System.nanoTime();
   private final Map<String, Duration> cpuAtFlow = new HashMap<>();
   private final Map<String, Duration> cpu = new HashMap<>();
   private long flowBegun;
@@ -27,6 +28,7 @@ public final class Stopwatch {
     this.lab = lab;
     this.host = host;
     this.before = lab.received(host);
+    cpuAtFlow.putAll(lab.cpuTimes());
   }
 
   /** Whether more than small talk has arrived. */
@@ -34,11 +36,9 @@ public final class Stopwatch {
     return lab.received(host) - before >= FLOWING_BYTES;
   }
 
-  /** Times from now until the condition holds, which it does not while it fails at a server. */
+  /** Waits until the condition holds, which it does not while it fails at a server. */
   public Crossing until(long needed, Duration longest, BooleanSupplier hasArrived) {
-    long begun = System.nanoTime();
     flowBegun = begun;
-    cpuAtFlow.putAll(lab.cpuTimes());
     boolean hasEnded = Waiting.holdsWithin(longest, LOOK, () -> look(hasArrived));
     long end = System.nanoTime();
     cpu.putAll(lab.cpuTimes());

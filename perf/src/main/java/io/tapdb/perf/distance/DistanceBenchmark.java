@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Option;
     name = "distance",
     description = "Measures transfers and majority writes on narrow, lossy and long lines.",
     mixinStandardHelpOptions = true)
+@SuppressWarnings("NullAway.Init") // call() sets the fields
 public final class DistanceBenchmark implements Callable<Integer> {
   private static final Path CONGESTION = Path.of("/proc/sys/net/ipv4/tcp_congestion_control");
 
@@ -45,7 +47,7 @@ public final class DistanceBenchmark implements Callable<Integer> {
   private boolean lists;
 
   @Option(names = "--launcher", description = "measures that build's tapdb instead of this one")
-  private Path launcher;
+  private @Nullable Path launcher;
 
   @Option(names = "--without-mongodb", description = "leaves out the MongoDB in TAPDB_MONGOD")
   private boolean isAlone;
@@ -166,7 +168,7 @@ public final class DistanceBenchmark implements Callable<Integer> {
     Together.run(jobs, Duration.ofSeconds(stagger));
     for (Row row : waiting) {
       List<Run> runs = runsOf(row);
-      runs.stream().filter(results::containsKey).forEach(run -> show(run, results.get(run)));
+      runs.forEach(run -> Optional.ofNullable(results.get(run)).ifPresent(it -> show(run, it)));
       Crossing ours = results.get(runs.getFirst());
       if (ours != null) {
         verdicts.judge(row, ours, runs.size() == 1 ? null : results.get(runs.getLast()));

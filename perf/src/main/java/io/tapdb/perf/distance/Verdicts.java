@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 
 /** Prints the measurements of each row, and judges those of TapDB. */
 final class Verdicts {
@@ -70,7 +71,7 @@ final class Verdicts {
    *
    * @param yardstick plain TCP for a long row, else MongoDB; null if it was not measured
    */
-  void judge(Row row, Crossing ours, Crossing yardstick) {
+  void judge(Row row, Crossing ours, @Nullable Crossing yardstick) {
     Targets targets = report.targets();
     String name = row.name();
     if (!ours.hasEnded()) {
