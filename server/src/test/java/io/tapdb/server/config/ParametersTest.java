@@ -131,6 +131,7 @@ class ParametersTest {
       | {samplingRate: 0.5, maxTimeMS: 70} | {samplingRate: 2}
       maxIncomingConnections | START | 1000000 | 500 | 0
       mirrorReadsMaxConnPoolSize | START | 4 | 8 | 0
+      networkMessageCompressors | START | 'zstd,snappy,zlib' | 'snappy' | 5
       rehearsalSecs | START | 40 | 0 | 3601
       allowDiskUseByDefault | ALWAYS | true | false | 'maybe'
       notablescan | ALWAYS | false | true | 'maybe'
@@ -310,6 +311,10 @@ class ParametersTest {
   @Test
   void eachIsRefusedAtTheStartWithAValueThatItCannotHave() {
     for (Row row : ROWS) {
+      if (row.name().equals("networkMessageCompressors")) {
+        // released versions start with any value, so an unknown name is only warned of
+        continue;
+      }
       for (Value bad : List.of(row.bad(), Value.of("nonsense"), Value.of("{nonsense: 1}"))) {
         Map<String, String> given = new HashMap<>(Map.of("enableTestCommands", "1"));
         given.put(row.name(), row.text(bad));

@@ -4,6 +4,7 @@ package io.tapdb.server.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.replica.port.NodeLog;
 import io.tapdb.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -24,6 +25,18 @@ class CompressorsTest {
   private static final String HELLO = "{hello: 1, compression: ['snappy', 'zstd', 'zlib']}";
 
   @TempDir private Path directory;
+
+  @Test
+  void theOperatorsListChoosesAmongThoseThatWork() {
+    List<NodeLog.Event> warnings = new ArrayList<>();
+    List<String> usable = List.of("zstd", "zlib");
+    assertThat(Compressors.choose("ZLIB, snappy,zstd", usable, warnings::add))
+        .containsExactly("zlib", "zstd");
+    assertThat(Compressors.choose("disabled", usable, warnings::add)).isEmpty();
+    assertThat(warnings).isEmpty();
+    assertThat(Compressors.choose("lzma,zstd", usable, warnings::add)).containsExactly("zstd");
+    assertThat(warnings).hasSize(1);
+  }
 
   @Test
   void librariesAreLoadedFromTheDataDirectory() throws Exception {
