@@ -23,6 +23,7 @@ final class LineMeter {
 
   private final LongSupplier nanos;
   private final Silence silence;
+  private final Silence receipts;
   private final long[] trips = new long[TRIPS];
   private long tripCount;
   private long bytesIn;
@@ -36,12 +37,18 @@ final class LineMeter {
   LineMeter(LongSupplier nanos) {
     this.nanos = nanos;
     this.silence = new Silence(nanos);
+    this.receipts = new Silence(nanos);
     this.agedNanos = nanos.getAsLong();
   }
 
   /** Since bytes of a call or stream have last arrived. */
   Silence silence() {
     return silence;
+  }
+
+  /** Since the node has last said that a long request arrives. */
+  Silence receipts() {
+    return receipts;
   }
 
   /** Notes the time of an exchange that has cost the other end next to nothing. */

@@ -87,7 +87,10 @@ final class MemberChannel implements AutoCloseable {
     socket
         .pipeline()
         .addLast(
-            new Handshake(), new OutgoingLogin(member, context, skipsLogin), new LargeFrames());
+            new Handshake(),
+            new OutgoingLogin(member, context, skipsLogin),
+            new LargeFrames(),
+            new Receipts(meter.receipts()));
     sockets.add(socket);
     socket.closeFuture().addListener(ended -> sockets.remove(socket));
     return socket;

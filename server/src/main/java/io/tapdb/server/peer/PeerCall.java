@@ -24,6 +24,9 @@ import java.util.function.Consumer;
 final class PeerCall implements StreamObserver<PeerReply> {
   private static final int NESTING = 200;
 
+  /** A shorter request crosses any line within the limit. */
+  private static final int LONG_REQUEST_BYTES = 64 << 10;
+
   /** Any answer will do, also a refusal. */
   private static final Doc MARKER = new DocWriter().put("ping", 1).build();
 
@@ -49,6 +52,8 @@ final class PeerCall implements StreamObserver<PeerReply> {
   /** Whether the call still has to find out if its reply waits behind others. */
   private boolean needsMarker = true;
 
+  private boolean hasLongRequest;
+
   PeerCall(
       Target target,
       MemberChannel connection,
@@ -69,8 +74,9 @@ final class PeerCall implements StreamObserver<PeerReply> {
     begin(command, CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS));
   }
 
-  /** Sends it with a limit that counts only the time in which no bytes arrive. */
+  /** Sends it with a limit that counts only the time in which no bytes move. */
   void transfer(Doc command) {
+    hasLongRequest = command.length() >= LONG_REQUEST_BYTES;
     CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(tracer.factory());
     if (begin(command, options)) {
       lookAfter(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
@@ -101,6 +107,12 @@ final class PeerCall implements StreamObserver<PeerReply> {
    */
   private void look() {
     long limit = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    long leftToSend = hasLongRequest ? target.meter().receipts().leftNanos(begunNanos, limit) : 0;
+    if (leftToSend > 0) {
+      // a marker would overtake the request
+      lookAfter(leftToSend);
+      return;
+    }
     long left = target.meter().silence().leftNanos(begunNanos, limit);
     if (left <= 0) {
       giveUp();

@@ -86,8 +86,33 @@ class SlowPeersTest {
     assertThat(measured.bytesIn()).isBetween(LONG_BYTES * 99L / 100, line.bytesDown());
   }
 
+  /** A request that takes twice the limit, with a short reply. */
+  private Outcome beginLongRequest() {
+    Doc request = new DocWriter().copyAll(text(6)).copyAll(GrpcMember.words(LONG_BYTES)).build();
+    Outcome outcome = call(request, LIMIT_MILLIS);
+    Eventually.until("its first bytes", () -> line.bytesUp() > 100_000);
+    return outcome;
+  }
+
   @Test
-  void aHeartbeatOvertakesIt() throws Exception {
+  void aRequestThatMovesOutlastsItsLimit() throws Exception {
+    connect(Packing.NONE, Packing.NONE);
+
+    assertThat(beginLongRequest().get()).isInstanceOf(Doc.class);
+  }
+
+  @Test
+  void aLineThatDiesInTheMiddleOfARequestEndsTheCall() throws Exception {
+    connect(Packing.NONE, Packing.NONE);
+    Outcome slow = beginLongRequest();
+
+    line.die();
+
+    assertThat(slow.get()).isEqualTo("no answer in time");
+  }
+
+  @Test
+  void aHeartbeatOvertakesALongReply() throws Exception {
     connect(Packing.NONE, Packing.NONE);
     Outcome slow = beginLongReply();
     Outcome urgent = new Outcome();
