@@ -19,6 +19,10 @@
       <artifactId>tapdb-backup</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.tapdb</groupId>
+      <artifactId>tapdb-proto</artifactId>
+    </dependency>
+    <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
     </dependency>

@@ -102,7 +102,7 @@ final class Layers {
     allowed.put("embedded", with(node, "server"));
     allowed.put("driver", Set.of("proto"));
     allowed.put("shell", Set.of("proto", "driver"));
-    allowed.put("backupstore", with(logic, "replica", "backup"));
+    allowed.put("backupstore", with(logic, "replica", "backup", "proto"));
     allowed.put("tools", with(node, "proto", "server", "driver", "shell", "backupstore"));
     allowed.put("sim", with(node, "search"));
     allowed.put("harness", Set.of("driver"));

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
-import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -146,7 +145,7 @@ final class Requests {
     boolean isOfNetwork =
         root instanceof IOException
             && !(root instanceof FileSystemException || root instanceof SSLException);
-    return answered || isOfNetwork || failure instanceof ApiCallAttemptTimeoutException;
+    return answered || isOfNetwork;
   }
 
   /** Credentials from anywhere but the variables can change while the process runs. */

@@ -43,8 +43,8 @@ final class S3Clients {
   static final Duration CONNECT = Duration.ofSeconds(10);
   static final Duration SILENCE = Duration.ofSeconds(30);
 
-  /** A socket has no timeout for writing. In this time, all parts in flight pass 1.5 Mbit/s. */
-  private static final Duration ATTEMPT = Duration.ofMinutes(10);
+  /** Longer, because an upload's progress shows only piece by piece, and several share the line. */
+  private static final Duration UPLOAD_SILENCE = Duration.ofMinutes(2);
 
   private final S3Settings settings;
   private final ProfileFile files;
@@ -125,7 +125,7 @@ final class S3Clients {
     boolean isPlain = endpoint.filter(uri -> uri.getScheme().equalsIgnoreCase("http")).isPresent();
     S3ClientBuilder builder =
         S3Client.builder()
-            .httpClient(http(isPlain))
+            .httpClient(new WatchedUploads(http(isPlain), UPLOAD_SILENCE))
             .credentialsProvider(credentials())
             .region(
                 Region.of(
@@ -136,8 +136,7 @@ final class S3Clients {
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
             .overrideConfiguration(
                 all ->
-                    all.apiCallAttemptTimeout(ATTEMPT)
-                        .addExecutionInterceptor(new RetentionChecksum())
+                    all.addExecutionInterceptor(new RetentionChecksum())
                         .defaultProfileFile(files)
                         .defaultProfileName(profile));
     if (isPlain && settings.contentIsSealed()) {

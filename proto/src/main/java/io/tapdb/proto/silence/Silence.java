@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.proto.silence;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -38,5 +40,28 @@ public final class Silence {
       since = moved - begunNanos > 0 ? moved : begunNanos;
     }
     return limitNanos - Math.max(0, nanos.getAsLong() - since);
+  }
+
+  /**
+   * Gives up a blocking transfer when its limit is over, unless it has ended by then.
+   *
+   * @param giveUp runs on a shared timer, so it must not block
+   */
+  public void watch(long begunNanos, long limitNanos, CompletableFuture<?> ended, Runnable giveUp) {
+    var unused =
+        ended
+            .copy()
+            .orTimeout(leftNanos(begunNanos, limitNanos), TimeUnit.NANOSECONDS)
+            .whenComplete(
+                (inTime, late) -> {
+                  if (ended.isDone()) {
+                    return;
+                  }
+                  if (leftNanos(begunNanos, limitNanos) > 0) {
+                    watch(begunNanos, limitNanos, ended, giveUp);
+                  } else {
+                    giveUp.run();
+                  }
+                });
   }
 }

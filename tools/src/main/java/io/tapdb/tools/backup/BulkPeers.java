@@ -83,22 +83,6 @@ final class BulkPeers extends CallsOnly implements AutoCloseable {
     }
   }
 
-  /** Closes a connection when the limit of its call is over, unless the call has ended by then. */
-  private static void watch(Limit limit, CompletableFuture<Void> ended, Runnable close) {
-    var unused =
-        ended
-            .copy()
-            .orTimeout(limit.leftNanos(), TimeUnit.NANOSECONDS)
-            .whenComplete(
-                (inTime, late) -> {
-                  if (late != null && limit.leftNanos() > 0) {
-                    watch(limit, ended, close);
-                  } else if (late != null) {
-                    close.run();
-                  }
-                });
-  }
-
   private void callWithin(Limit limit, HostPort to, Doc command, ReplyListener listener) {
     Doc reply;
     try {
@@ -127,7 +111,7 @@ final class BulkPeers extends CallsOnly implements AutoCloseable {
     BlockingConnection connection =
         reused == null ? new BlockingConnection(limit.silence()) : reused;
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    watch(limit, ended, connection::close);
+    limit.silence().watch(limit.begunNanos(), limit.nanos(), ended, connection::close);
     try {
       if (reused == null) {
         open.add(connection);
