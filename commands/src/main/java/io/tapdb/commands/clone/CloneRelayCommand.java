@@ -81,6 +81,8 @@ final class CloneRelayCommand extends Command {
       relay.cancel();
     } else if (arguments.has("answer")) {
       relay.answer(arguments.number("round", 0), arguments.requiredDocument("answer"));
+    } else if (arguments.has("round")) {
+      relay.remind(arguments.number("round", 0));
     }
     relay.poll(state -> reply(invocation, concern, state, begun));
   }

@@ -66,6 +66,11 @@ final class OriginReader {
           public void waitsForMemory() {
             askedNanos = clock.nanos();
           }
+
+          @Override
+          public void isUnderWay() {
+            askedNanos = clock.nanos();
+          }
         });
   }
 

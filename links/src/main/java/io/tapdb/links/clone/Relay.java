@@ -105,6 +105,17 @@ public final class Relay implements FeedSource, Cloner.Outcome, Operation {
     }
   }
 
+  /** Notes that the tool still carries the reply to a request, which may take long. */
+  public void remind(long carried) {
+    Listener waiting;
+    synchronized (this) {
+      waiting = wanted != null && carried == round ? listener : null;
+    }
+    if (waiting != null) {
+      waiting.isUnderWay();
+    }
+  }
+
   private static FeedMessage parse(Doc reply) {
     if (reply.get("errmsg").isString()) {
       boolean isLost =

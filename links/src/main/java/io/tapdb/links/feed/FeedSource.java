@@ -20,6 +20,9 @@ public interface FeedSource extends AutoCloseable {
 
     /** The origin answers, but its round has to wait for memory here; the request goes on. */
     default void waitsForMemory() {}
+
+    /** Whoever carries the round says that it is on its way; the request goes on. */
+    default void isUnderWay() {}
   }
 
   /** Asks for one round, until there is an answer or the source is closed. One at a time. */

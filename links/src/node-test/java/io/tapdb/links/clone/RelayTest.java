@@ -214,6 +214,19 @@ class RelayTest {
   }
 
   @Test
+  void roundMayTakeAnyTimeWhileTheToolSaysThatItIsUnderWay() {
+    Doc reply = exchange("r", Doc.EMPTY);
+    for (int seconds = 0; seconds < 400; seconds += 4) {
+      target.threads().advance(4000);
+      await(target, request("r").put("round", reply.get("round")).build());
+    }
+
+    assertThat(exchange("other", Doc.EMPTY).get("code").int32()).isEqualTo(117);
+    assertThat(finish("r", reply).has("result")).isTrue();
+    assertEqual();
+  }
+
+  @Test
   void restoreOfAKilledToolGivesWayToTheNext() {
     twoRounds("killed");
     assertThat(exchange("next", Doc.EMPTY).get("code").int32()).isEqualTo(117);

@@ -134,7 +134,7 @@ final class IntoSet {
         Dump dump = dump(common);
         ToolNode stage = ToolNode.scratch()) {
       new DumpRestore(dump, stage, terminal, restoreOptions(common))
-          .into(SetEndpoint.shared(connection), skipsRefused);
+          .into(new SetEndpoint(connection.peers(), connection.address(), false), skipsRefused);
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,11 +28,16 @@ final class RelayedClone {
   private static final int CONFLICT_TRIES = 80;
   private static final long CANCEL_MILLIS = 3000;
 
+  /** The set lets another restore take the target after five seconds without a word. */
+  private static final long REMINDER_MILLIS = 2000;
+
   private final Endpoint source;
   private final Endpoint target;
   private final Namespace origin;
   private final Doc request;
   private volatile boolean isCancelled;
+  private final ScheduledThreadPoolExecutor reminders =
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("reminder").factory());
   private Value begun;
   private List<CopiedReader> readers = List.of();
   private Value finishedAt = Value.MISSING;
@@ -38,6 +45,7 @@ final class RelayedClone {
   /**
    * Prepares the clone.
    *
+   * @param target is used by two threads
    * @param options further fields of {@code cloneCollection}
    * @param begun the time of {@code $$NOW}; missing for the target's present time
    */
@@ -51,6 +59,7 @@ final class RelayedClone {
     this.target = target;
     this.origin = names.getKey();
     this.begun = begun;
+    reminders.setRemoveOnCancelPolicy(true);
     this.request =
         new DocWriter()
             .put("_cloneRelay", names.getValue().toString())
@@ -90,6 +99,7 @@ final class RelayedClone {
     try {
       return relay(terminal);
     } finally {
+      reminders.shutdownNow();
       ended.complete(true);
       try {
         Runtime.getRuntime().removeShutdownHook(onSignal);
@@ -137,13 +147,37 @@ final class RelayedClone {
     if (isCancelled) {
       next.put("cancel", true);
     } else if (last.has("ask")) {
-      Doc answer = answer(last.get("ask").doc());
-      // without room for the end of the request, the round would be copied again
-      next.put("round", last.get("round"))
-          .ensureCapacity(answer.length() + 64)
-          .put("answer", answer);
+      return carry(last.get("ask").doc(), next.put("round", last.get("round")).build());
     }
     return target.run("admin", next.build());
+  }
+
+  /** Whether a command only tells the set that a round is on its way. */
+  static boolean isReminder(Doc command) {
+    return command.has("round") && !command.has("answer");
+  }
+
+  /** A round may be on a narrow line for long, and the set must not take the tool for dead. */
+  private Doc carry(Doc asked, Doc reminder) {
+    Future<?> reminding =
+        reminders.scheduleWithFixedDelay(
+            () -> remind(reminder), REMINDER_MILLIS, REMINDER_MILLIS, TimeUnit.MILLISECONDS);
+    try {
+      Doc answer = answer(asked);
+      // without room for the end of the request, the round would be copied again
+      DocWriter round = new DocWriter().copyAll(reminder).ensureCapacity(answer.length() + 64);
+      return target.run("admin", round.put("answer", answer).build());
+    } finally {
+      reminding.cancel(false);
+    }
+  }
+
+  private void remind(Doc reminder) {
+    try {
+      var unused = target.run("admin", reminder);
+    } catch (TapdbException failed) {
+      // the round itself meets the same failure, and reports it
+    }
   }
 
   /** The source is used with this user's privileges, so the target gets nothing else of it. */

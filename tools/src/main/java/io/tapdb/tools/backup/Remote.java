@@ -109,7 +109,7 @@ public final class Remote {
   private static boolean carriesData(Doc command) {
     return (BackupRequests.isRead(command)
             && command.get(BackupRequests.BYTES).int32() >= MIN_BULK_BYTES)
-        || SetEndpoint.carriesRounds(command);
+        || (SetEndpoint.carriesRounds(command) && !RelayedClone.isReminder(command));
   }
 
   private void warn(String line) {

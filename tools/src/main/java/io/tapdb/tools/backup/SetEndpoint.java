@@ -14,16 +14,14 @@ import io.tapdb.links.feed.FeedRequest;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.tools.definitions.Endpoint;
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
  * A running set as a tool uses it: each command goes to the primary, and is sent again to the next
- * one after a failover. So every command must be idempotent. Not thread-safe.
+ * one after a failover. So every command must be idempotent. Thread-safe.
  */
 final class SetEndpoint implements Endpoint {
   private static final long HELLO_MILLIS = 5000;
@@ -52,16 +50,6 @@ final class SetEndpoint implements Endpoint {
     this.choice = SourceChoice.ofPrimary(address, this.isOnlyRead);
   }
 
-  /** The primary of a set for several threads, each of which finds it on its own. */
-  static Endpoint shared(Remote.Connection connection) {
-    Map<Thread, Endpoint> own = new ConcurrentHashMap<>();
-    return (database, command) ->
-        own.computeIfAbsent(
-                Thread.currentThread(),
-                any -> new SetEndpoint(connection.peers(), connection.address(), false))
-            .run(database, command);
-  }
-
   @Override
   public Doc run(String database, Doc asked) {
     boolean mayLag = isOnlyRead && asked.firstName().equals(FeedRequest.COMMAND);
@@ -78,7 +66,7 @@ final class SetEndpoint implements Endpoint {
         if (isLate || !TransientError.NO_PRIMARY.has(failure)) {
           throw failure;
         }
-        chosen = null;
+        forgetMember();
         pause();
       }
     }
@@ -127,7 +115,7 @@ final class SetEndpoint implements Endpoint {
   }
 
   /** The member that gets the commands; if there is none yet, the members are asked in turn. */
-  private HostPort member() {
+  private synchronized HostPort member() {
     Queue<Runnable> greetings = new ArrayDeque<>();
     if (chosen == null) {
       choice.choose(
@@ -141,6 +129,10 @@ final class SetEndpoint implements Endpoint {
       greetings.remove().run();
     }
     return chosen;
+  }
+
+  private synchronized void forgetMember() {
+    chosen = null;
   }
 
   private void greet(HostPort host, Consumer<Doc> answered, Consumer<String> unavailable) {
