@@ -135,6 +135,13 @@ store_flags() {
   # loading the node's classes would otherwise begin two full collections
   flags+=(-XX:MetaspaceSize=96m)
   has_huge_pages && flags+=(-XX:+UseTransparentHugePages)
+  # These use the processor's instructions only compiled, and are called once for a whole record of TLS or segment of an
+  # encrypted backup. So a process would encrypt its first hundred megabytes in software.
+  flags+=(-XX:CompileCommand=quiet)
+  local method
+  for method in GaloisCounterMode::implGCMCrypt CounterMode::crypt GHASH::update; do
+    flags+=("-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$method,0.0001")
+  done
   count_processors
   # Threads share the lock of an arena of glibc's, and RocksDB allocates each block that it reads. But freed memory is
   # reused only within its arena, so each may grow to the size of the block cache.
@@ -172,13 +179,7 @@ backup_tool_flags() {
   # the serial collector needs the least memory beside the heap
   has_collector || flags+=(-XX:+UseSerialGC -XX:MaxTenuringThreshold=0 -XX:MinHeapDeltaBytes=32m)
   flags+=(-XX:Tier4InvocationThreshold=250000 -XX:Tier4MinInvocationThreshold=30000 -XX:Tier4CompileThreshold=750000
-    -XX:Tier4BackEdgeThreshold=2000000 -XX:CompileCommand=quiet
-    '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02')
-  # these are called once for a whole segment of an encrypted backup, and use the processor's instructions only compiled
-  local method
-  for method in GaloisCounterMode::implGCMCrypt CounterMode::crypt GHASH::update; do
-    flags+=("-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$method,0.0001")
-  done
+    -XX:Tier4BackEdgeThreshold=2000000 '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02')
   # a connection for each transfer to S3 stays open
   flags+=(-Dhttp.maxConnections=16)
   # Netty would allocate and clear its smaller blocks again for every chunk of a file
