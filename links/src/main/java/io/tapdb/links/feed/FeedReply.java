@@ -5,7 +5,9 @@ import io.tapdb.document.Fields;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.peer.Peers;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A reply of an origin: the round that was asked for and, if the command had a {@link #BUDGET},
@@ -38,8 +40,25 @@ public record FeedReply(FeedMessage first, List<Doc> following, FeedMessage last
     return fields.has(BUDGET) ? Math.min(fields.count(BUDGET), MAX_BUDGET) : 0;
   }
 
-  /** Adds rounds to the fields of the first. */
-  static DocWriter write(DocWriter first, List<Doc> following) {
+  /** Where a reply that begins with this preface will end; empty if that is unreadable. */
+  static Optional<FeedPosition> endIn(Doc preface) {
+    try {
+      return Optional.of(RequestFormat.position(FeedFormat.fields(preface)));
+    } catch (TapdbException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Adds rounds to the fields of the first.
+   *
+   * @param onward the end of the last round, if the reader may ask on from there at once; else null
+   */
+  static DocWriter write(DocWriter first, List<Doc> following, FeedPosition onward) {
+    if (onward != null) {
+      RequestFormat.write(onward, first.open(Peers.PREFACE));
+      first.close();
+    }
     if (following.isEmpty()) {
       return first;
     }

@@ -30,6 +30,9 @@ final class FilledReply {
   private DocWriter first;
   private long bytes;
 
+  /** Where the next reply will begin; null if none is waiting, or that depends on the reader. */
+  private FeedPosition onward;
+
   FilledReply(
       Feeds feeds, FeedContext context, Feed.Caller caller, long budget, Consumer<DocWriter> send) {
     this.feeds = feeds;
@@ -48,13 +51,10 @@ final class FilledReply {
 
   private void goOn(FeedRequest request, FeedMessage round, int size) {
     bytes += size;
-    boolean mayGoOn =
-        bytes + size <= budget
-            && Sequel.isWaiting(round)
-            && !round.position().equals(request.position())
-            && context.ports().clock().nanos() < deadline;
-    FeedRequest next = mayGoOn ? Sequel.of(request, round) : null;
-    if (next == null) {
+    boolean hasMore = Sequel.isWaiting(round) && !round.position().equals(request.position());
+    FeedRequest next = hasMore ? Sequel.of(request, round) : null;
+    onward = next == null ? null : next.position();
+    if (next == null || bytes + size > budget || context.ports().clock().nanos() >= deadline) {
       end();
     } else {
       context.ports().workers().execute(() -> build(next.waiting(WAIT_MILLIS)));
@@ -110,7 +110,7 @@ final class FilledReply {
 
   private DocWriter fields() {
     try {
-      return FeedReply.write(first, following);
+      return FeedReply.write(first, following, onward);
     } catch (TapdbException noRoomInHeap) {
       return first;
     }

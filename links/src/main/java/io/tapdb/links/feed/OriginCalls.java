@@ -82,6 +82,13 @@ final class OriginCalls {
     }
 
     @Override
+    public void begun(Doc preface) {
+      if (!ended.get()) {
+        listener.begun(preface);
+      }
+    }
+
+    @Override
     public void replied(Doc reply) {
       if (ended.compareAndSet(false, true)) {
         if (!isLate()) {

@@ -29,11 +29,14 @@ public final class OriginSet {
   private final NodeClock clock;
   private final MemberChoice choice;
 
-  /** Null if no request is wanted any more. */
-  private volatile Attempts latest;
-
   /** As {@link FeedSource.Listener}, for a whole reply. */
   interface Listener {
+    /** False gives the request up; the listener may still be called once. */
+    boolean isWanted();
+
+    /** The reply has begun to arrive, and the origin has more after this position, at its end. */
+    void endsAt(FeedPosition position);
+
     void received(FeedReply reply, long tookNanos);
 
     void refused(TapdbException why);
@@ -51,20 +54,13 @@ public final class OriginSet {
   }
 
   /**
-   * Asks until there is an answer, or the request is abandoned. One at a time.
+   * Asks until there is an answer, or none is wanted any more.
    *
    * @param budget the {@link FeedReply#BUDGET} of the first attempt, or 0. The others have none,
    *     since the size of the reply may be why it has failed
    */
   void ask(FeedRequest request, long budget, Listener listener) {
-    Attempts attempts = new Attempts(address.direct() ? request.current(false) : request, listener);
-    latest = attempts;
-    attempts.send(budget);
-  }
-
-  /** Gives up the request in progress; its listener may still be called once. */
-  void abandon() {
-    latest = null;
+    new Attempts(address.direct() ? request.current(false) : request, listener).send(budget);
   }
 
   /** The line from the member that is asked. */
@@ -101,7 +97,7 @@ public final class OriginSet {
     }
 
     void send(long budget) {
-      if (latest != this) {
+      if (!listener.isWanted()) {
         return;
       }
       DocWriter command = new DocWriter().copyAll(request.toDoc());
@@ -117,8 +113,13 @@ public final class OriginSet {
     }
 
     @Override
+    public void begun(Doc preface) {
+      FeedReply.endIn(preface).ifPresent(listener::endsAt);
+    }
+
+    @Override
     public void replied(Doc reply) {
-      if (latest != this) {
+      if (!listener.isWanted()) {
         return;
       }
       TapdbException error = OriginErrors.in(reply, host);
@@ -170,13 +171,16 @@ public final class OriginSet {
 
     @Override
     public void failed(String reason) {
-      if (latest == this) {
+      if (listener.isWanted()) {
         listener.silent(host + ": " + reason);
         tryNext();
       }
     }
 
     private void tryNext() {
+      if (!listener.isWanted()) {
+        return;
+      }
       if (!allFailed()) {
         workers.execute(() -> send(0));
       } else if (refusal != null) {

@@ -14,20 +14,26 @@ import java.util.Optional;
 /**
  * Keeps a long line busy for a reader that asks for one round at a time. While the reader is behind
  * and asks as its {@link Sequel} says, the origin gets a {@link ReplyBudget}, and is asked for the
- * next reply while the reader takes the rounds of the last. Any other request drops all that was
- * read ahead. Without a long line, or without memory to spare, requests only pass through.
+ * next reply as soon as it has said where the last one ends, so that it builds one while another is
+ * on the line and the reader takes the rounds of a third. Any other request drops all that was read
+ * ahead. Without a long line, or without memory to spare, requests only pass through.
  *
- * <p>At most two replies are held or on their way, and each is charged before it is asked for. A
+ * <p>At most three replies are held or on their way, and each is charged before it is asked for. A
  * request for one repeats what the reader has last said about itself, so the origin holds its oplog
  * only by what the reader has made durable. Thread-safe.
  */
 final class ReadAhead implements FeedSource {
+  private static final int MOST_REPLIES = 3;
+
   private final OriginSet origin;
   private final MemoryAccount account;
   private final Workers workers;
   private final Deque<Held> held = new ArrayDeque<>();
   private ReplyBudget budget = ReplyBudget.NONE;
   private Fetch fetch;
+
+  /** Each begins where the one before is to end, and counts only once that has ended there. */
+  private final Deque<Fetch> behind = new ArrayDeque<>();
 
   /** The reader's last request, and its listener until that has the outcome. */
   private FeedRequest asked;
@@ -79,10 +85,10 @@ final class ReadAhead implements FeedSource {
     mayRepeat = false;
     if (!held.isEmpty()) {
       serveSoon();
-      fetchAhead();
     } else if (fetch == null) {
       fetchAsked();
     }
+    fetchAhead();
   }
 
   private void passRound() {
@@ -100,10 +106,13 @@ final class ReadAhead implements FeedSource {
   }
 
   private void fetchAhead() {
-    if (fetch == null && onward != null && held.size() == 1) {
+    Fetch last = behind.isEmpty() ? fetch : behind.getLast();
+    FeedRequest next = last == null ? onward : last.sequel;
+    int replies = held.size() + (fetch == null ? 0 : 1) + behind.size();
+    if (next != null && replies > 0 && replies < MOST_REPLIES) {
       Reservation memory = reserve();
       if (memory != null) {
-        start(onward.by(asked.reader()), memory);
+        start(next.by(asked.reader()), memory);
       }
     }
   }
@@ -125,8 +134,34 @@ final class ReadAhead implements FeedSource {
 
   private void start(FeedRequest request, Reservation memory) {
     onward = null;
-    fetch = new Fetch(request, memory);
-    origin.ask(request, memory == null ? 0 : memory.bytes(), fetch);
+    Fetch begun = new Fetch(request, memory);
+    if (fetch == null) {
+      fetch = begun;
+    } else {
+      behind.add(begun);
+    }
+    origin.ask(request, memory == null ? 0 : memory.bytes(), begun);
+  }
+
+  private void dropBehind() {
+    if (fetch != null) {
+      fetch.sequel = null;
+    }
+    behind.forEach(Fetch::drop);
+    behind.clear();
+  }
+
+  /** Lets the first of those behind take the place of one that has ended, if it is this request. */
+  private void moveUp(FeedRequest next) {
+    if (behind.isEmpty() || next == null || !Sequel.isSame(next, behind.getFirst().request)) {
+      dropBehind();
+      return;
+    }
+    fetch = behind.removeFirst();
+    onward = null;
+    if (fetch.early != null) {
+      workers.execute(fetch.early);
+    }
   }
 
   /** A worker decodes the round, while the reader goes on with the one before. */
@@ -176,9 +211,9 @@ final class ReadAhead implements FeedSource {
   /** Drops all that was read ahead. */
   @Override
   public synchronized void release() {
+    dropBehind();
     if (fetch != null) {
-      origin.abandon();
-      fetch.giveBack();
+      fetch.drop();
       fetch = null;
     }
     held.forEach(each -> each.memory.close());
@@ -203,15 +238,49 @@ final class ReadAhead implements FeedSource {
     /** Null for a request without a budget. */
     private final Reservation memory;
 
+    private volatile boolean isWanted = true;
+
+    /** The request that is to follow, once the origin has told it. */
+    private FeedRequest sequel;
+
+    /** Handles a reply that came while this request was {@link #behind}. */
+    private Runnable early;
+
     Fetch(FeedRequest request, Reservation memory) {
       this.request = request;
       this.memory = memory;
     }
 
-    void giveBack() {
+    void drop() {
+      isWanted = false;
       if (memory != null) {
         memory.close();
       }
+    }
+
+    @Override
+    public boolean isWanted() {
+      return isWanted;
+    }
+
+    @Override
+    public void endsAt(FeedPosition position) {
+      synchronized (ReadAhead.this) {
+        if (isWanted && memory != null) {
+          sequel = Sequel.at(request, position);
+          fetchAhead();
+        }
+      }
+    }
+
+    /**
+     * Whether a failure is the reader's concern. One that is behind is simply asked again later.
+     */
+    private boolean countsFailure() {
+      if (fetch == this || behind.contains(this)) {
+        dropBehind();
+      }
+      return fetch == this;
     }
 
     @Override
@@ -220,22 +289,27 @@ final class ReadAhead implements FeedSource {
       Listener reader;
       synchronized (ReadAhead.this) {
         if (fetch != this) {
+          early = () -> received(reply, tookNanos);
           return;
         }
         fetch = null;
+        early = null;
         budget = next;
         boolean isAwaited = held.isEmpty();
         if (charge(reply)) {
           held.add(new Held(reply, memory));
-          onward = next.isNone() ? null : Sequel.of(request, reply.last());
+          FeedRequest following = Sequel.of(request, reply.last());
+          onward = next.isNone() ? null : following;
           budget = onward == null ? ReplyBudget.NONE : next;
+          moveUp(following);
           if (isAwaited) {
             serveSoon();
           }
           fetchAhead();
           return;
         }
-        giveBack();
+        drop();
+        dropBehind();
         if (!isAwaited) {
           return;
         }
@@ -249,8 +323,8 @@ final class ReadAhead implements FeedSource {
         return ReplyBudget.NONE;
       }
       long roundTrip = origin.line().map(Line::roundTripNanos).orElse(0L);
-      // two replies fit into what the account has to spare
-      long max = Math.min(FeedReply.MAX_BUDGET, account.limit() / 3);
+      // all replies fit into the two thirds that the account has to spare
+      long max = Math.min(FeedReply.MAX_BUDGET, account.limit() / 3 * 2 / MOST_REPLIES);
       return ReplyBudget.after(reply.bytes(), reply.rounds(), tookNanos, roundTrip, max);
     }
 
@@ -269,11 +343,11 @@ final class ReadAhead implements FeedSource {
     public void refused(TapdbException why) {
       Listener reader;
       synchronized (ReadAhead.this) {
-        if (fetch != this) {
+        if (!countsFailure()) {
           return;
         }
         fetch = null;
-        giveBack();
+        drop();
         budget = ReplyBudget.NONE;
         if (!held.isEmpty()) {
           return;
@@ -288,7 +362,7 @@ final class ReadAhead implements FeedSource {
     public void silent(String reason) {
       Listener reader;
       synchronized (ReadAhead.this) {
-        if (fetch != this) {
+        if (!countsFailure()) {
           return;
         }
         if (memory != null) {

@@ -2,8 +2,8 @@
 package io.tapdb.links.feed;
 
 /**
- * How large the next reply of an origin should be. The line is empty for one round trip between two
- * replies, so each has to keep it busy for many.
+ * How large the next reply of an origin should be. The next one is asked for and built while it is
+ * on the line, which takes several round trips.
  *
  * @param wanted in bytes; 0 for a single round
  * @param least below this many bytes, a reply would have a single round anyway
@@ -11,7 +11,7 @@ package io.tapdb.links.feed;
 record ReplyBudget(long wanted, long least) {
   static final ReplyBudget NONE = new ReplyBudget(0, 1);
 
-  private static final int ROUND_TRIPS = 12;
+  private static final int ROUND_TRIPS = 24;
 
   /** Bounds what is reserved, or fetched in vain, by what the reader has just had. */
   private static final int GROWTH = 4;

@@ -25,7 +25,12 @@ final class Sequel {
             && (from.collection() == null
                 || Objects.equals(from.collection(), round.position().collection()))
             && !changesDefinitions(round);
-    return isPlain ? request.at(round.position()).current(false) : null;
+    return isPlain ? at(request, round.position()) : null;
+  }
+
+  /** The same if only the end of the round is known, and that it has a sequel. */
+  static FeedRequest at(FeedRequest request, FeedPosition reached) {
+    return request.at(reached).current(false);
   }
 
   private static boolean changesDefinitions(FeedMessage round) {

@@ -8,22 +8,50 @@ import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.peer.PeerStream;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** The way to a node, on which calls stay until the test delivers them. */
 public final class FarOrigin implements Peers {
   public static final Line LONG = new Line(80_000_000, 25_000_000, 0.9, 7, 8, 9);
 
-  private record Call(Doc command, ReplyListener listener) {}
+  private final class Call {
+    private final Doc command;
+    private final ReplyListener listener;
+    private Doc reply;
+
+    Call(Doc command, ReplyListener listener) {
+      this.command = command;
+      this.listener = listener;
+    }
+
+    void begin() {
+      if (reply != null) {
+        return;
+      }
+      var pending = node.begin("admin", command);
+      node.threads().settle();
+      for (int waited = 0; !pending.isDone() && waited < 200; waited++) {
+        node.threads().advance(10);
+      }
+      reply = pending.reply();
+      if (reply.has(PREFACE)) {
+        listener.begun(reply.get(PREFACE).doc());
+      }
+    }
+
+    void end() {
+      begin();
+      listener.replied(reply);
+    }
+  }
 
   private final TestNode node;
-  private final Deque<Call> calls = new ArrayDeque<>();
+  private final List<Call> calls = new ArrayList<>();
   public final List<Doc> commands = new ArrayList<>();
   public Line line = LONG;
 
@@ -43,18 +71,29 @@ public final class FarOrigin implements Peers {
   /** Lets the calls that were made so far have their round trip. */
   public void deliver() {
     for (int left = calls.size(); left > 0; left--) {
-      Call call = calls.remove();
-      var pending = node.begin("admin", call.command());
-      node.threads().settle();
-      for (int waited = 0; !pending.isDone() && waited < 200; waited++) {
-        node.threads().advance(10);
+      calls.removeFirst().end();
+    }
+  }
+
+  /** Lets the reply to the oldest call begin. */
+  void beginReply() {
+    calls.getFirst().begin();
+  }
+
+  /** Begins, ends or breaks the reply to any call. */
+  void stepAtRandom(RandomGenerator random) {
+    if (!calls.isEmpty()) {
+      int which = random.nextInt(calls.size());
+      switch (random.nextInt(8)) {
+        case 0 -> calls.remove(which).listener.failed("broken");
+        case 1, 2, 3 -> calls.remove(which).end();
+        default -> calls.get(which).begin();
       }
-      call.listener().replied(pending.reply());
     }
   }
 
   void breakCall() {
-    calls.remove().listener().failed("broken");
+    calls.removeFirst().listener.failed("broken");
   }
 
   @Override

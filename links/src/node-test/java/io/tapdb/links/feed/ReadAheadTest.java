@@ -14,6 +14,8 @@ import io.tapdb.replica.SteppedThreads;
 import io.tapdb.replica.peer.Line;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +62,10 @@ class ReadAheadTest {
   }
 
   private FeedMessage round() {
-    FeedMessage round = answer(request);
+    return take(answer(request));
+  }
+
+  private FeedMessage take(FeedMessage round) {
     round.entries().stream()
         .flatMap(entry -> entry.operations().stream())
         .filter(operation -> operation.has("rid"))
@@ -105,13 +110,46 @@ class ReadAheadTest {
   }
 
   @Test
-  void asksForTheNextReplyAtOnceButHoldsNoMoreThanTwo() {
-    rounds(2);
-    assertThat(far.commands).hasSize(3);
+  void asksForTheNextReplyWhenOneBeginsButHoldsNoMoreThanThree() {
+    origin.node.fill("c", DOCUMENTS + 1, 3 * DOCUMENTS, "");
+    rounds(1);
+    Outcome second = new Outcome();
+    source.ask(request, second);
     far.deliver();
     threads.settle();
     assertThat(far.commands).hasSize(3);
-    assertThat(account.used()).isPositive();
+
+    far.beginReply();
+    assertThat(far.commands).hasSize(4);
+
+    far.deliver();
+    threads.settle();
+    assertThat(far.commands).hasSize(4);
+    take(second.message);
+    catchUp(3 * DOCUMENTS);
+    assertThat(far.commands).map(Doc::toString).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void repliesMayBeginEndAndBreakInAnyOrder() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int pass = 0; pass < 20; pass++) {
+      records.clear();
+      request = FeedRequest.of(Origin.MIRROR, FeedPosition.BEGINNING);
+      FeedMessage last;
+      do {
+        Outcome outcome = new Outcome();
+        source.ask(request, outcome);
+        for (int steps = 0; outcome.message == null && steps < 1000; steps++) {
+          far.stepAtRandom(random);
+          threads.advance(40);
+        }
+        last = take(outcome.message);
+      } while (Sequel.isWaiting(last));
+
+      assertThat(records).hasSize(DOCUMENTS).isSorted();
+      assertThat(Set.copyOf(records)).hasSize(DOCUMENTS);
+    }
   }
 
   @Test

@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * Thread-safe; no method blocks.
  */
 public interface Peers {
+  /** The field of a long reply with a short document that the caller wants before all the rest. */
+  String PREFACE = "preface";
+
   /** The result of probing whether a process still listens. */
   enum Probe {
     /** Both connections were refused at once: nothing listens there any more. */
@@ -22,9 +25,7 @@ public interface Peers {
     UNKNOWN
   }
 
-  /**
-   * Receives the outcome of a call: exactly one of the two methods is called, once, on any thread.
-   */
+  /** Receives the outcome of a call: either a reply or a failure, once, on any thread. */
   interface ReplyListener {
     /** The member answered, perhaps with {@code ok: 0}. */
     void replied(Doc reply);
@@ -35,6 +36,11 @@ public interface Peers {
      * @param reason for the log and for {@code lastHeartbeatMessage}
      */
     void failed(String reason);
+
+    /**
+     * The reply has begun with this {@link Peers#PREFACE}. It may be left out, and ends nothing.
+     */
+    default void begun(Doc preface) {}
 
     /** A listener made of two callbacks. */
     static ReplyListener of(Consumer<Doc> replied, Consumer<String> failed) {

@@ -50,7 +50,13 @@ final class GrpcPeers implements Peers, AutoCloseable {
 
   @Override
   public void call(HostPort to, Doc command, long timeoutMillis, ReplyListener listener) {
-    call(to, command, timeoutMillis, listener::replied, why -> listener.failed(why.reason()));
+    call(
+        to,
+        command,
+        timeoutMillis,
+        listener::begun,
+        listener::replied,
+        why -> listener.failed(why.reason()));
   }
 
   @Override
@@ -70,9 +76,10 @@ final class GrpcPeers implements Peers, AutoCloseable {
       HostPort to,
       Doc command,
       long timeoutMillis,
+      Consumer<Doc> begun,
       Consumer<Doc> replied,
       Consumer<CallFailure> failed) {
-    link(to).call(command, timeoutMillis, replied, failed);
+    link(to).call(command, timeoutMillis, begun, replied, failed);
   }
 
   @Override

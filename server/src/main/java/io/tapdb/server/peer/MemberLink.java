@@ -62,8 +62,13 @@ final class MemberLink implements AutoCloseable {
     return meter.line();
   }
 
-  void call(Doc command, long timeoutMillis, Consumer<Doc> replied, Consumer<CallFailure> failed) {
-    new PeerCall(target, data, timeoutMillis, replied, failed).transfer(command);
+  void call(
+      Doc command,
+      long timeoutMillis,
+      Consumer<Doc> begun,
+      Consumer<Doc> replied,
+      Consumer<CallFailure> failed) {
+    new PeerCall(target, data, timeoutMillis, replied, failed).transfer(command, begun);
   }
 
   void callUrgently(

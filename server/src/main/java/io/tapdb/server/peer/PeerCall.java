@@ -75,11 +75,20 @@ final class PeerCall implements StreamObserver<PeerReply> {
   }
 
   /** Sends it with a limit that counts only the time in which no bytes move. */
-  void transfer(Doc command) {
+  void transfer(Doc command, Consumer<Doc> begun) {
     hasLongRequest = command.length() >= LONG_REQUEST_BYTES;
-    CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(tracer.factory());
+    CallOptions options =
+        CallOptions.DEFAULT
+            .withStreamTracerFactory(tracer.factory())
+            .withStreamTracerFactory(new Preface.Receiving(preface -> pass(preface, begun)));
     if (begin(command, options)) {
       lookAfter(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    }
+  }
+
+  private void pass(Doc preface, Consumer<Doc> begun) {
+    if (!ended.get() && !isCutOff()) {
+      threads.guarded(() -> begun.accept(preface));
     }
   }
 
@@ -123,7 +132,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
       PeerCall marker =
           new PeerCall(target, connection, timeoutMillis, any -> overtaken(), any -> overtaken());
       marker.needsMarker = false;
-      marker.transfer(MARKER);
+      marker.transfer(MARKER, none -> {});
     }
     lookAfter(left);
   }

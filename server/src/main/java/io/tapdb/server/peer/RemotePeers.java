@@ -134,15 +134,26 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         command,
         timeoutMillis,
-        ReplyListener.of(
-            reply -> {
-              if (renewals > 0 && login.hasExpiredBy(reply)) {
-                renew(to, timeoutMillis, again, listener);
-              } else {
-                listener.replied(reply);
-              }
-            },
-            listener::failed));
+        new ReplyListener() {
+          @Override
+          public void begun(Doc preface) {
+            listener.begun(preface);
+          }
+
+          @Override
+          public void replied(Doc reply) {
+            if (renewals > 0 && login.hasExpiredBy(reply)) {
+              renew(to, timeoutMillis, again, listener);
+            } else {
+              listener.replied(reply);
+            }
+          }
+
+          @Override
+          public void failed(String reason) {
+            listener.failed(reason);
+          }
+        });
   }
 
   /** Logs in again on the open connection, so that its other calls go on. */
@@ -181,6 +192,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         command,
         timeoutMillis,
+        listener::begun,
         reply -> {
           answered.add(to);
           if (login != null && reply.get("code").sameBytes(UNAUTHORIZED)) {
@@ -198,6 +210,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         WHO,
         PROBE_MILLIS,
+        none -> {},
         status -> {
           Value who = status.get("authInfo");
           Value users = who.isDocument() ? who.doc().get("authenticatedUsers") : Value.MISSING;
@@ -227,6 +240,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         PROBE,
         PROBE_MILLIS,
+        none -> {},
         reply -> {
           if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
             listener.replied(TOO_OLD);

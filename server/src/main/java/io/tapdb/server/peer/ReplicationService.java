@@ -56,7 +56,10 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
   /** The service definition for the gRPC server. */
   public ServerServiceDefinition definition() {
     return ServerInterceptors.intercept(
-        this, new Sender.Reading(context.packing()), new MembersOnly(context));
+        this,
+        new Preface.Sending(),
+        new Sender.Reading(context.packing()),
+        new MembersOnly(context));
   }
 
   /** Serves the login with which a member begins a connection; see {@link PortListener.Members}. */
@@ -101,6 +104,7 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
   private final class Answer implements ReplySink {
     private final Sender sender;
     private final ServerCallStreamObserver<PeerReply> out;
+    private final Preface preface = Preface.current();
     private volatile RunningOperation running;
 
     Answer(Sender sender, ServerCallStreamObserver<PeerReply> out) {
@@ -122,6 +126,7 @@ public final class ReplicationService extends ReplicationGrpc.ReplicationImplBas
         ByteString plain = MessageBytes.wrap(reply);
         PeerReply.Builder sent = PeerReply.newBuilder();
         sender.pack(plain).ifPresentOrElse(sent::setPacked, () -> sent.setReply(plain));
+        preface.takeFrom(reply);
         out.onNext(sent.build());
         out.onCompleted();
       }

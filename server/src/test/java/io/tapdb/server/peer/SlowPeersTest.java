@@ -7,6 +7,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.config.HostPort;
 import io.tapdb.replica.peer.Line;
+import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.peer.StreamListener;
 import io.tapdb.server.peer.PeersContract.Outcome;
 import io.tapdb.server.wire.Compression;
@@ -109,6 +110,40 @@ class SlowPeersTest {
     line.die();
 
     assertThat(slow.get()).isEqualTo("no answer in time");
+  }
+
+  @Test
+  void thePrefaceOfAReplyArrivesLongBeforeIt() throws Exception {
+    connect(Packing.NONE, Packing.NONE);
+    Doc echoed =
+        new DocWriter().copyAll(GrpcMember.words(400_000)).put(Peers.PREFACE, SMALL).build();
+    CompletableFuture<Doc> begun = new CompletableFuture<>();
+    CompletableFuture<Long> bytesThen = begun.thenApply(any -> line.bytesDown());
+
+    near.peers()
+        .call(
+            to,
+            echoed,
+            LIMIT_MILLIS,
+            new Peers.ReplyListener() {
+              @Override
+              public void begun(Doc preface) {
+                begun.complete(preface);
+              }
+
+              @Override
+              public void replied(Doc reply) {
+                begun.complete(Doc.EMPTY);
+              }
+
+              @Override
+              public void failed(String reason) {
+                begun.completeExceptionally(new IOException(reason));
+              }
+            });
+
+    assertThat(begun.get().sameBytes(SMALL)).isTrue();
+    assertThat(bytesThen.get()).isLessThan(400_000);
   }
 
   @Test

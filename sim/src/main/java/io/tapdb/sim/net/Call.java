@@ -2,6 +2,7 @@
 package io.tapdb.sim.net;
 
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
 import io.tapdb.replica.peer.Peers;
 import io.tapdb.replica.port.Connection;
 import io.tapdb.sim.time.ProcessRun;
@@ -129,11 +130,24 @@ final class Call {
     if (request.isUrgent()) {
       deliver(from, kept);
     } else {
+      sendPreface(kept.get(Peers.PREFACE));
       network
           .line(to, caller.owner())
           .carry(
               new SimLine.Transfer(
                   kept.length(), () -> !isForgotten(), this::moved, () -> deliver(from, kept)));
+    }
+  }
+
+  private void sendPreface(Value preface) {
+    if (preface.isDocument() && network.links().passes(to, caller.owner())) {
+      Runnable heard =
+          () -> {
+            if (!over) {
+              listener.begun(preface.doc());
+            }
+          };
+      network.timeline().after(network.delay(to, caller.owner()), caller, heard);
     }
   }
 
