@@ -45,6 +45,11 @@
       <artifactId>tapdb-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- starts real S3 servers -->
     <dependency>
       <groupId>io.tapdb</groupId>

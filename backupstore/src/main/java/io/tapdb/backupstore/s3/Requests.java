@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -71,6 +72,7 @@ final class Requests {
 
   private final S3Settings settings;
   private final String server;
+  private final LongSupplier nanos;
   private boolean answered;
 
   /** Since when all requests have failed; null if the last one has not. */
@@ -78,7 +80,8 @@ final class Requests {
 
   private Long warnedAt;
 
-  Requests(S3Settings settings, String server) {
+  Requests(S3Settings settings, String server, LongSupplier nanos) {
+    this.nanos = nanos;
     this.settings = settings;
     this.server = server;
   }
@@ -90,14 +93,16 @@ final class Requests {
    * @throws Refused if the server refuses it for good
    */
   <T> T send(String shown, Background.Work<T> request) throws IOException {
-    long begun = System.nanoTime();
+    // an attempt may have been moving for longer than the patience lasts
+    Long firstFailure = null;
     for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
       try {
         T reply = request.run();
         succeeded();
         return reply;
       } catch (SdkException | UncheckedIOException | IOException failed) {
-        if (!waitsFor(failed, begun)) {
+        firstFailure = firstFailure == null ? Long.valueOf(nanos.getAsLong()) : firstFailure;
+        if (!waitsFor(failed, firstFailure)) {
           String message = shown + ": " + explain(failed);
           throw failed instanceof S3Exception refused
               ? new Refused(message, refused)
@@ -116,13 +121,13 @@ final class Requests {
     failingSince = null;
   }
 
-  private synchronized boolean waitsFor(Exception failure, long begun) {
+  private synchronized boolean waitsFor(Exception failure, long firstFailure) {
     if (!mayPass(failure)) {
       return false;
     }
-    long now = System.nanoTime();
+    long now = nanos.getAsLong();
     failingSince = failingSince == null ? Long.valueOf(now) : failingSince;
-    if (Math.max(now - begun, now - failingSince) >= settings.patience().toNanos()
+    if (Math.max(now - firstFailure, now - failingSince) >= settings.patience().toNanos()
         && !(answered && settings.persists())) {
       return false;
     }

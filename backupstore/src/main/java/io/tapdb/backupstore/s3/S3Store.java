@@ -54,7 +54,8 @@ public final class S3Store implements VersionedStore {
     try {
       S3Clients clients = new S3Clients(settings);
       Requests requests =
-          new Requests(settings, clients.endpoint().map(URI::toString).orElse("S3"));
+          new Requests(
+              settings, clients.endpoint().map(URI::toString).orElse("S3"), System::nanoTime);
       return new S3Store(
           new Bucket(
               address,

@@ -5,9 +5,13 @@ import io.tapdb.proto.silence.Silence;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -18,6 +22,9 @@ import software.amazon.awssdk.http.SdkHttpClient;
  * Gives up a request whose content has stopped moving, since a socket has no timeout for writing.
  */
 final class WatchedUploads implements SdkHttpClient {
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("s3-upload-", 1).factory());
+
   private final SdkHttpClient client;
   private final Duration limit;
 
@@ -41,62 +48,76 @@ final class WatchedUploads implements SdkHttpClient {
 
   private final class Watched implements ExecutableHttpRequest {
     private final Silence silence = new Silence(System::nanoTime);
+    private final CompletableFuture<HttpExecuteResponse> outcome = new CompletableFuture<>();
     private final ExecutableHttpRequest sent;
-    private volatile boolean isGivenUp;
 
     Watched(HttpExecuteRequest request, ContentStreamProvider content) {
       sent =
           client.prepareRequest(
               HttpExecuteRequest.builder()
                   .request(request.httpRequest())
-                  .contentStreamProvider(() -> new Taken(content.newStream(), silence))
+                  .contentStreamProvider(() -> new Taken(content.newStream()))
                   .build());
     }
 
+    /** Another thread writes, because nothing frees one that is stuck in a connection with TLS. */
     @Override
     public HttpExecuteResponse call() throws IOException {
-      CompletableFuture<Void> ended = new CompletableFuture<>();
-      silence.watch(System.nanoTime(), limit.toNanos(), ended, this::giveUp);
+      THREADS.execute(this::send);
+      String reason = "no byte has moved for " + limit.toSeconds() + " s";
+      silence.watch(
+          System.nanoTime(),
+          limit.toNanos(),
+          outcome,
+          () -> end(new SocketTimeoutException(reason)));
       try {
-        return sent.call();
-      } catch (IOException broken) {
-        if (!isGivenUp) {
-          throw broken;
+        return outcome.get();
+      } catch (InterruptedException stopped) {
+        abort();
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("the upload was interrupted");
+      } catch (ExecutionException failed) {
+        if (failed.getCause() instanceof RuntimeException unchecked) {
+          throw unchecked;
         }
-        IOException silent =
-            new SocketTimeoutException("no byte has moved for " + limit.toSeconds() + " s");
-        silent.addSuppressed(broken);
-        throw silent;
-      } finally {
-        ended.complete(null);
+        throw failed.getCause() instanceof IOException broken ? broken : new IOException(failed);
       }
     }
 
-    /** To close a connection with TLS may block. */
-    private void giveUp() {
-      isGivenUp = true;
-      Thread.ofPlatform().daemon().name("s3-abort").start(sent::abort);
+    private void send() {
+      try {
+        outcome.complete(sent.call());
+      } catch (IOException | RuntimeException failed) {
+        outcome.completeExceptionally(failed);
+      }
     }
 
     @Override
     public void abort() {
-      sent.abort();
-    }
-  }
-
-  /** The client takes the next piece of the content when the last one has left. */
-  private static final class Taken extends FilterInputStream {
-    private final Silence silence;
-
-    Taken(InputStream content, Silence silence) {
-      super(content);
-      this.silence = silence;
+      end(new IOException("the upload was aborted"));
     }
 
-    @Override
-    public int read(byte[] bytes, int from, int length) throws IOException {
-      silence.moved();
-      return in.read(bytes, from, length);
+    private void end(IOException why) {
+      outcome.completeExceptionally(why);
+      THREADS.execute(sent::abort);
+    }
+
+    /** The client takes the next piece of the content when the last one has left. */
+    private final class Taken extends FilterInputStream {
+      Taken(InputStream content) {
+        super(content);
+      }
+
+      @Override
+      public int read(byte[] bytes, int from, int length) throws IOException {
+        int read = in.read(bytes, from, length);
+        if (outcome.isDone()) {
+          // the caller may have filled its buffer with other data since
+          throw new IOException("the upload was given up");
+        }
+        silence.moved();
+        return read;
+      }
     }
   }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,6 +140,22 @@ class S3StoreTest extends ObjectStoreContract {
     s3.close();
     assertThatThrownBy(() -> store.list(""))
         .hasMessageStartingWith("s3://bucket: " + s3.endpoint() + " does not answer");
+  }
+
+  @Test
+  void thePatienceBeginsWhenALongRequestFails() throws IOException {
+    AtomicLong nanos = new AtomicLong();
+    S3Settings settings =
+        new S3Settings(environment, storage, patience, false, true, warnings::add);
+    Background.Work<String> breaksOnce =
+        () -> {
+          if (nanos.getAndAdd(2 * patience.toNanos()) == 0) {
+            throw new IOException("reset");
+          }
+          return "sent";
+        };
+
+    assertThat(new Requests(settings, "s3", nanos::get).send("a", breaksOnce)).isEqualTo("sent");
   }
 
   @Test
