@@ -76,8 +76,11 @@ public final class OriginSet {
     choice.answered(origin, clock.nanos());
   }
 
-  private synchronized boolean allFailed() {
-    return choice.failed(clock.nanos());
+  /**
+   * The reply to another request may have chosen another member meanwhile, which has not failed.
+   */
+  private synchronized boolean allFailed(HostPort asked) {
+    return asked.equals(choice.current()) && choice.failed(clock.nanos());
   }
 
   /** The calls for one request, one after the other. */
@@ -181,7 +184,7 @@ public final class OriginSet {
       if (!listener.isWanted()) {
         return;
       }
-      if (!allFailed()) {
+      if (!allFailed(host)) {
         workers.execute(() -> send(0));
       } else if (refusal != null) {
         listener.refused(refusal);

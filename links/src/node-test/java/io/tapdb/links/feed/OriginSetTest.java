@@ -129,6 +129,21 @@ class OriginSetTest {
   }
 
   @Test
+  void aLateFailureIsNotHeldAgainstAMemberThatWasChosenSince() {
+    List.of("a", "b", "c").forEach(host -> answers(host, "b"));
+    OriginSet shared = new OriginSet(OriginAddress.parse("a:1"), members, threads, clock);
+    MemoryAccount none = MemoryAccount.root("readAhead", 0);
+    members.answerMillis = 100_000;
+    Outcome late = ask(new ReadAhead(shared, none, threads));
+    members.answerMillis = 0;
+    ask(new ReadAhead(shared, none, threads));
+
+    threads.advance(10_000);
+
+    assertThat(late.message.origin().me()).isEqualTo("b:1");
+  }
+
+  @Test
   void aDirectConnectionStaysWithItsHostUntilThatAnswers() {
     answers("a", "b");
     answers("b", "b");

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reader at the end of a long line, whose origin has twenty rounds of documents. */
@@ -131,6 +132,7 @@ class ReadAheadTest {
   }
 
   @Test
+  @Tag("full")
   void repliesMayBeginEndAndBreakInAnyOrder() {
     SplittableRandom random = new SplittableRandom(1);
     for (int pass = 0; pass < 20; pass++) {
