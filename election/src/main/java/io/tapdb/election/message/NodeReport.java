@@ -14,6 +14,7 @@ import org.bson.types.ObjectId;
  * @param processId different at each start of the process
  * @param listed the members that it was started with
  * @param hasData whether its oplog has an entry
+ * @param featureLevel the highest that it supports; 0 from versions that do not say
  * @param config the configuration that it has in force
  */
 public record NodeReport(
@@ -22,6 +23,7 @@ public record NodeReport(
     MemberList listed,
     Stage stage,
     boolean hasData,
+    int featureLevel,
     Optional<SetConfig> config) {
   /** The command that asks for it. */
   public static final String COMMAND = "_replSetSurvey";
@@ -50,7 +52,8 @@ public record NodeReport(
             .put("set", setName)
             .put("members", listed.toString())
             .put("stage", stage.name())
-            .put("hasData", hasData);
+            .put("hasData", hasData)
+            .put("featureLevel", featureLevel);
     config.ifPresent(known -> fields.put("config", known.toBson()));
     return fields.document();
   }
@@ -72,6 +75,7 @@ public record NodeReport(
           listed.isEmpty() ? MemberList.NONE : MemberList.parse(listed),
           Stage.valueOf(fields.text("stage")),
           fields.bool("hasData"),
+          fields.int32("featureLevel", 0),
           fields.inner("config").map(SetConfig::parse));
     } catch (IllegalArgumentException | ConfigRefusedException malformed) {
       throw new MessageException("its report cannot be read: " + malformed.getMessage());

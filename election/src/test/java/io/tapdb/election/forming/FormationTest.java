@@ -39,6 +39,7 @@ class FormationTest {
                 LISTED,
                 kind == 'b' ? NodeReport.Stage.BOUND : NodeReport.Stage.FREE,
                 kind == 'd',
+                0,
                 Optional.empty());
         reports.put(LISTED.hosts().get(i), NodeReport.parse(report.toBson()));
       }

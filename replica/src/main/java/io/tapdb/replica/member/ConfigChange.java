@@ -158,6 +158,10 @@ final class ConfigChange {
     member
         .data()
         .begin(
+            guard.commonLevel(
+                config.members().stream()
+                    .map(each -> each.host())
+                    .filter(host -> !member.search().isOwn(host))),
             () ->
                 member.execute(
                     () ->

@@ -136,6 +136,8 @@ public final class Forming {
       surveyLater();
       return;
     }
+    last.reports()
+        .forEach((host, report) -> member.reportedLevels().reported(host, report.featureLevel()));
     member
         .configChange()
         .found(

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.bson.types.ObjectId;
 
 /**
@@ -175,6 +176,11 @@ final class LevelGuard {
             + needed
             + ": it "
             + reported.whyUnsupported(host, needed));
+  }
+
+  /** The highest level that this node and the other hosts are known to support. */
+  int commonLevel(Stream<HostPort> others) {
+    return others.mapToInt(reported::of).reduce(held().supported(), Math::min);
   }
 
   /** Allows the data to have that level from now on, if all members support it. */

@@ -29,6 +29,7 @@ record OwnReport(Member member, ElectionMessages outbox) {
         member.listed(),
         isBound ? stageIn(view) : NodeReport.Stage.FREE,
         member.hasData(),
+        member.levels().supported(),
         view.config());
   }
 

@@ -140,6 +140,7 @@ public final class Parameters {
       add(Parameter.number("periodicNoopIntervalSecs", 10, 1, 10));
   public final Parameter<Long> preImagesMaxMegabytes =
       add(Parameter.number("preImagesMaxMB", 0, 0, Integer.MAX_VALUE));
+  public final Parameter<Boolean> undoInNewSets = add(Parameter.flag("undoInNewSets", true, true));
   public final Parameter<Long> historySecs =
       add(Parameter.number("minSnapshotHistoryWindowInSeconds", 300, 0, 100_000));
   public final Parameter<Long> transactionLifetimeSecs =

@@ -75,9 +75,10 @@ public interface DataPlane extends StreamAcceptor {
    * Writes the first entry of a new set, of term 0, after the entries that the node wrote while it
    * was standalone.
    *
+   * @param level the highest feature level that all first members are known to support
    * @param durable runs when the entry is durable
    */
-  void begin(Runnable durable);
+  void begin(int level, Runnable durable);
 
   /** The initial sync and the rollbacks since the process started. */
   default RecoveryHistory recoveryHistory() {

@@ -6,6 +6,8 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.election.core.Event;
 import io.tapdb.engine.write.WriteListener;
 import io.tapdb.oplog.OpTime;
+import io.tapdb.replica.level.FeatureLevel;
+import java.util.function.Consumer;
 
 /**
  * The primary's side of the data plane: writes the first entry of the term, writes a no-op entry
@@ -181,8 +183,27 @@ final class PrimarySide {
     }
   }
 
-  /** Writes the first entry of a new set. */
-  void initiate(Runnable durable) {
+  /**
+   * Writes the first entries of a new set. One without data begins with undo, before any client can
+   * write; older data keep their feature level, and so the way back to an earlier version.
+   *
+   * @param level the highest feature level that all first members support
+   */
+  void initiate(int level, Runnable durable) {
+    boolean hasUndo =
+        level >= FeatureLevel.UNDO
+            && context.parameters().undoInNewSets.get()
+            && context.oplog().last().equals(OpTime.NULL);
+    Consumer<OpTime> finish =
+        last ->
+            context
+                .replicationExecutor()
+                .execute(() -> end(() -> context.data().waiters().await(last, durable)));
+    Consumer<OpTime> next =
+        hasUndo
+            ? first ->
+                new FirstUndo(context.data(), context.workers(), context::fault).write(finish)
+            : finish;
     context.oplog().leading(true);
     boolean open =
         context
@@ -193,18 +214,13 @@ final class PrimarySide {
                         .data()
                         .engine()
                         .role()
-                        .lead(0, message("initiating set"), initiated(durable)));
+                        .lead(
+                            0,
+                            message("initiating set"),
+                            WriteListener.of(
+                                (written, at) -> next.accept(written), context::fault)));
     if (!open) {
       throw new IllegalStateException("a set is initiated while the data are closed");
     }
-  }
-
-  private WriteListener<OpTime> initiated(Runnable durable) {
-    return WriteListener.of(
-        (written, at) ->
-            context
-                .replicationExecutor()
-                .execute(() -> end(() -> context.data().waiters().await(written, durable))),
-        context::fault);
   }
 }

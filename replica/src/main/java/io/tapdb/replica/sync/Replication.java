@@ -285,8 +285,8 @@ public final class Replication implements DataPlane {
   }
 
   @Override
-  public void begin(Runnable durable) {
-    orders.submit(() -> leading.initiate(durable));
+  public void begin(int level, Runnable durable) {
+    orders.submit(() -> leading.initiate(level, durable));
   }
 
   @Override

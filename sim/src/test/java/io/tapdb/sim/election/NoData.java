@@ -29,7 +29,7 @@ final class NoData implements DataPlane {
   }
 
   @Override
-  public void begin(Runnable done) {
+  public void begin(int level, Runnable done) {
     done.run();
   }
 

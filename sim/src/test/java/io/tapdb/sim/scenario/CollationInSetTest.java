@@ -13,7 +13,7 @@ class CollationInSetTest {
   private static final String ALL = ", writeConcern: {w: 3}}";
 
   private static TestSet set() {
-    TestSet set = TestSet.of(3).initiate();
+    TestSet set = TestSet.of(3).atLevelZero().initiate();
     set.advance(3000);
     set.primary().ok("{create: 'c', " + NO_CASE + ALL);
     set.primary().ok("{insert: 'c', documents: [{_id: 'a', n: 1}, {_id: 'b', n: 2}]" + ALL);

@@ -17,7 +17,7 @@ class DefinitionsInSetTest {
       ", lsid: {id: {$uuid: '00000000-0000-4000-8000-000000000001'}}, autocommit: false, txnNumber: ";
 
   private static TestSet set() {
-    TestSet set = TestSet.of(3).initiate();
+    TestSet set = TestSet.of(3).atLevelZero().initiate();
     set.advance(3000);
     set.primary().ok("{insert: 'c', documents: [{_id: 1, n: 1}, {_id: 2, n: 2}]" + ALL);
     return set;

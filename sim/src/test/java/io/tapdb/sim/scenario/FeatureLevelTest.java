@@ -23,7 +23,7 @@ class FeatureLevelTest {
   private static final String TOO_OLD = "A member of an older version gets neither log nor data";
 
   private static TestSet set(int... known) {
-    TestSet set = TestSet.of(known.length);
+    TestSet set = TestSet.of(known.length).atLevelZero();
     for (int i = 0; i < known.length; i++) {
       set.member(i).restartKnowing(known[i]);
     }
@@ -355,7 +355,7 @@ class FeatureLevelTest {
 
   @Test
   void aNodeThatRunsAloneRaisesAtOnce() {
-    try (TestSet set = TestSet.of(1)) {
+    try (TestSet set = TestSet.of(1).atLevelZero()) {
       set.member(0).restartAlone();
       assertThat(require(set, set.member(0))).isEqualTo("ok");
       assertThat(level(set.member(0))).isEqualTo(1);

@@ -22,7 +22,7 @@ class GeoValuesLevelTest {
           + " txnNumber: {$numberLong: '1'}, autocommit: false}";
 
   private static TestSet indexed(int levelOfLast) {
-    TestSet set = TestSet.of(3);
+    TestSet set = TestSet.of(3).atLevelZero();
     set.member(2).restartKnowing(levelOfLast);
     set.initiate().advance(3000);
     set.primary()

@@ -34,7 +34,7 @@ class HorizonsInSetTest {
 
   @Test
   void theyWaitForTheLastUpgradeAndLetAMemberGoBackOnceTheyAreGone() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember old = set.member(set.primary() == set.member(0) ? 1 : 0);
       old.restartKnowing(ConfigLevel.HORIZONS - 1);
       set.advance(5000);
@@ -57,7 +57,7 @@ class HorizonsInSetTest {
 
   @Test
   void aListedNodeWithoutAnAddressInTheHorizonSaysSo() {
-    try (TestSet set = TestSet.of(1).initiate()) {
+    try (TestSet set = TestSet.of(1).atLevelZero().initiate()) {
       reconfigure(set, HorizonsInSetTest::addHorizon);
       TestMember second = set.add(Map.of());
       second.restartListing(

@@ -26,8 +26,8 @@ class LinkAuthorsInClustersTest {
   private static final String TAKE_OVER = "{setClusterReplication: 1, enabled: false}";
 
   private final TestWorld world = new TestWorld();
-  private final TestSet a = TestSet.secured(world, "a", 1).initiate();
-  private final TestSet b = TestSet.secured(world, "b", 3).initiate();
+  private final TestSet a = TestSet.secured(world, "a", 1).atLevelZero().initiate();
+  private final TestSet b = TestSet.secured(world, "b", 3).atLevelZero().initiate();
 
   @BeforeEach
   void offer() {

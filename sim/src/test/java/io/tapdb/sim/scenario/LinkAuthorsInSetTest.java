@@ -18,7 +18,7 @@ class LinkAuthorsInSetTest {
   private static final String MIRROR = "{create: 'm', mirror: 'hr.pay'}";
   private static final String ADOPT = "{collMod: 'm', mirror: 'hr.pay', writeConcern: {w: 1}}";
 
-  private final TestSet set = TestSet.secured(3).initiate();
+  private final TestSet set = TestSet.secured(3).atLevelZero().initiate();
 
   @BeforeEach
   void createUsers() {

@@ -43,7 +43,7 @@ class LinkLevelTest {
 
   @Test
   void namedReadersJobsAndClonesWaitUntilAllMembersKnowThem() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember old = downgrade(set);
       fill(set, "test.a", 1, 1);
 
@@ -78,7 +78,7 @@ class LinkLevelTest {
   @ParameterizedTest
   @ValueSource(strings = {"jobs", "feeds"})
   void theFirstJobOrNamedReaderRaisesTheLevel(String rows) {
-    try (TestSet set = TestSet.of(1).initiate()) {
+    try (TestSet set = TestSet.of(1).atLevelZero().initiate()) {
       if (rows.equals("jobs")) {
         set.ok("config", INSERT_JOB);
       } else {
@@ -91,7 +91,7 @@ class LinkLevelTest {
 
   @Test
   void aJobCanBePausedWithoutAMajorityAfterARestart() {
-    try (TestSet set = TestSet.of(3).initiate("arbiterOnly: true")) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate("arbiterOnly: true")) {
       set.ok("config", INSERT_JOB);
       TestMember survivor = set.primary();
       set.member(survivor == set.member(0) ? 1 : 0).kill();
@@ -145,7 +145,7 @@ class LinkLevelTest {
 
   @Test
   void aSourceWaitsForAllMembersBeforeItGoesOnWithARestoredOrigin() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember old = downgrade(set);
       upgrade(set, old);
       fill(set, "test.a", 1, 3);
@@ -172,7 +172,7 @@ class LinkLevelTest {
 
   @Test
   void aReaderBeginsWithDocumentsOnlyWhenAllMembersKnowHow() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember old = downgrade(set);
       upgrade(set, old);
       fill(set, "test.a", 1, 3);

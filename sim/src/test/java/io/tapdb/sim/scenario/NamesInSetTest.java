@@ -16,7 +16,7 @@ class NamesInSetTest {
 
   @Test
   void aCommitFailsIfItsNewDatabaseExistsInAnotherCaseByThen() {
-    try (TestSet set = TestSet.of(1).initiate()) {
+    try (TestSet set = TestSet.of(1).atLevelZero().initiate()) {
       TestMember primary = set.primary();
       primary.ok("shop", "{insert: 'c', documents: [{}], startTransaction: true" + SESSION);
       primary.ok("Shop", "{create: 'c'}");
@@ -43,7 +43,7 @@ class NamesInSetTest {
           admin ; {createRole: 'r', privileges: [], roles: [{role: 'read', db: 'a*b'}]}
           """)
   void aNewKindOfNameWaitsForTheLastOlderMember(String database, String write) {
-    try (TestSet set = TestSet.of(3)) {
+    try (TestSet set = TestSet.of(3).atLevelZero()) {
       set.member(2).restartKnowing(FeatureLevel.LINKS);
       set.initiate().advance(3000);
       set.primary().ok("{create: 'c'}");

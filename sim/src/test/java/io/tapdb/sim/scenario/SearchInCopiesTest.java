@@ -236,7 +236,7 @@ class SearchInCopiesTest {
   @Test
   @Tag("full")
   void aCloneNeedsTheRightsToDefineThem() {
-    try (TestSet set = TestSet.secured(new TestWorld(), "a", 1).initiate()) {
+    try (TestSet set = TestSet.secured(new TestWorld(), "a", 1).atLevelZero().initiate()) {
       fill(set, 1, 3);
       String synonyms = "[{name: 's', analyzer: 'lucene.standard', source: {collection: 'words'}}]";
       set.ok(

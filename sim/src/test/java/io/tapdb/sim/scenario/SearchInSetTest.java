@@ -124,7 +124,7 @@ class SearchInSetTest {
   @Test
   @Tag("full")
   void anIndexNeedsItsLevelOnAllMembersAndAMistakeDoesNotRaiseIt() {
-    try (TestSet set = TestSet.of(3).initiate("priority: 0")) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate("priority: 0")) {
       TestMember primary = set.primary();
       assertThat(primary.run("test", CREATE).get("code").int32()).isEqualTo(26);
       insert(primary, 0, 1, "3");
@@ -238,7 +238,7 @@ class SearchInSetTest {
   @Test
   @Tag("full")
   void aFusionRanksTheHitsOfWordsAndOfVectors() {
-    try (TestSet set = TestSet.of(1).initiate()) {
+    try (TestSet set = TestSet.of(1).atLevelZero().initiate()) {
       TestMember node = set.primary();
       node.ok(
           "{insert: 'c', documents: [{_id: 1, t: 'tea', v: [9]}, {_id: 2, t: 'green tea', v: [1]},"
@@ -285,7 +285,7 @@ class SearchInSetTest {
   @Test
   @Tag("full")
   void synonymsNeedTheRightToReadThem() {
-    try (TestSet set = TestSet.secured(1).initiate()) {
+    try (TestSet set = TestSet.secured(1).atLevelZero().initiate()) {
       TestMember node = set.primary();
       insert(node, 0, 1, "1");
       String create =

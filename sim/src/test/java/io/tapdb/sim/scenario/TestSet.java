@@ -29,6 +29,7 @@ public final class TestSet implements AutoCloseable {
   private final MemberWorld memberWorld;
   private final List<TestMember> members = new ArrayList<>();
   private AccessSettings access = AccessSettings.OFF;
+  private boolean beginsAtLevelZero;
 
   /** Nodes of a set with that name, next to the other sets of that world. */
   TestSet(TestWorld world, String name, int size, Map<String, String> parameters) {
@@ -98,6 +99,12 @@ public final class TestSet implements AutoCloseable {
     return member;
   }
 
+  /** Has the set begin without undo, and so at the feature level of the first version. */
+  public TestSet atLevelZero() {
+    beginsAtLevelZero = true;
+    return this;
+  }
+
   /** Initiates the set with all nodes as ordinary members, and waits for the primary. */
   public TestSet initiate() {
     return initiate("");
@@ -109,6 +116,9 @@ public final class TestSet implements AutoCloseable {
    * @param lastMember more fields of the last member, such as {@code arbiterOnly: true}
    */
   public TestSet initiate(String lastMember) {
+    if (beginsAtLevelZero) {
+      setParameter("undoInNewSets", "false");
+    }
     StringBuilder config = new StringBuilder("{_id: '" + name + "', members: [");
     for (int i = 0; i < members.size(); i++) {
       boolean last = i == members.size() - 1;

@@ -182,7 +182,7 @@ class TimeSeriesInSetsTest {
 
   @Test
   void anOlderMemberKeepsThemOut() {
-    try (TestSet set = TestSet.of(2)) {
+    try (TestSet set = TestSet.of(2).atLevelZero()) {
       set.member(1).restartKnowing(FeatureLevel.LINKS);
       set.initiate("priority: 0").advance(3000);
       fails(set, "test", 238, "{create: 'c', " + SERIES + "}");

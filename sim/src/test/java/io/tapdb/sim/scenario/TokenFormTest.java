@@ -18,7 +18,7 @@ class TokenFormTest {
 
   @Test
   void tokensGetTheirTypeByteWithTheLastUpgradeAndRaiseNoLevel() {
-    try (TestSet set = TestSet.of(3)) {
+    try (TestSet set = TestSet.of(3).atLevelZero()) {
       set.member(2).restartKnowing(FeatureLevel.LINKS);
       set.initiate().advance(3000);
       StreamClient stream = StreamClient.open(set.primary(), "");
@@ -35,7 +35,7 @@ class TokenFormTest {
 
   @Test
   void aResumedStreamKeepsItsTypeByteUntilAMemberIsKnownToBeOld() {
-    try (TestSet set = TestSet.of(3)) {
+    try (TestSet set = TestSet.of(3).atLevelZero()) {
       set.initiate().advance(3000);
       String typed = nextToken(set, StreamClient.open(set.primary(), ""), 1);
       set.isolate(set.member(2), true);

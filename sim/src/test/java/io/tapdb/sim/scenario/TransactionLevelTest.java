@@ -22,7 +22,7 @@ class TransactionLevelTest {
   private long number;
 
   private static TestSet set(int... known) {
-    TestSet set = TestSet.of(known.length);
+    TestSet set = TestSet.of(known.length).atLevelZero();
     for (int i = 0; i < known.length; i++) {
       set.member(i).restartKnowing(known[i]);
     }

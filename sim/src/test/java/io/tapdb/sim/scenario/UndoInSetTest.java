@@ -4,7 +4,6 @@ package io.tapdb.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.document.bson.Doc;
-import io.tapdb.replica.level.FeatureLevel;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -25,8 +24,7 @@ class UndoInSetTest {
     set.close();
   }
 
-  private void enableAndFill() {
-    set.ok("admin", "{configureUndo: 1, enabled: true}");
+  private void fill() {
     Object documents =
         IntStream.range(0, DOCUMENTS).mapToObj(id -> "{_id: " + id + ", a: 1}").toList();
     set.ok("shop", "{insert: 'c', documents: " + documents + "}");
@@ -53,7 +51,7 @@ class UndoInSetTest {
         "{drop: 'c'}"
       })
   void anotherPrimaryUndoesItAndTheNextDoesNothingTwice(String mistake) {
-    enableAndFill();
+    fill();
     List<String> before = set.primary().documents("shop", "c");
     set.ok("shop", mistake);
     String undo = undoOfNewest();
@@ -70,7 +68,7 @@ class UndoInSetTest {
 
   @Test
   void anUndoThatIsRolledBackIsMadeAgain() {
-    enableAndFill();
+    fill();
     set.ok("shop", "{drop: 'c'}");
     String undo = undoOfNewest();
     set.advance(1000);
@@ -86,17 +84,5 @@ class UndoInSetTest {
 
     assertThat(Pending.at(set.ok("admin", undo), "collections.0.restored").int64())
         .isEqualTo(DOCUMENTS);
-  }
-
-  @Test
-  void itWaitsForTheUpgradeOfEveryMember() {
-    TestMember old = set.member(set.primary() == set.member(2) ? 1 : 2);
-    old.restartKnowing(FeatureLevel.UNDO - 1);
-    set.advance(5000);
-
-    assertThat(
-            set.primary().run("admin", "{configureUndo: 1, enabled: true}").get("errmsg").string())
-        .contains("0.10.0");
-    assertThat(set.primary().markedLevel()).isLessThan(FeatureLevel.UNDO);
   }
 }

@@ -21,7 +21,10 @@ class UsersInSetTest {
   private static final String ALL = ", writeConcern: {w: 3}}";
 
   private static TestSet set(String lastMember) {
-    TestSet set = TestSet.of(3, Map.of("scramSHA256IterationCount", "5000")).initiate(lastMember);
+    TestSet set =
+        TestSet.of(3, Map.of("scramSHA256IterationCount", "5000"))
+            .atLevelZero()
+            .initiate(lastMember);
     set.advance(3000);
     return set;
   }

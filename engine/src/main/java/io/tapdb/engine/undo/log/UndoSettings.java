@@ -28,6 +28,10 @@ public record UndoSettings(
   /** Those of a set that has never had undo. */
   public static final UndoSettings NEVER = new UndoSettings(false, 86_400, 0, Set.of(), 0);
 
+  /** What a set begins with. */
+  public static final UndoSettings OF_NEW_SETS =
+      new UndoSettings(true, NEVER.seconds, 0, Set.of(), 0);
+
   static final byte[] KEY = {1};
 
   public static UndoSettings read(Snapshot snapshot) {
