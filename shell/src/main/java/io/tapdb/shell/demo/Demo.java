@@ -64,6 +64,7 @@ final class Demo {
     try (TapClient client = connect(three, "w=majority")) {
       Workload workload = new Workload(story);
       Workload.Done done = workload.run(client, data);
+      new UndoPart(story, client).run();
       Failover failover = new Failover(story, three, client);
       failover.killPrimary();
       workload.verify(client, done);

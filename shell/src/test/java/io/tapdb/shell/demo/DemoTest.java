@@ -50,6 +50,7 @@ class DemoTest {
         .contains("SecurityID_1_DateTime_1, built in")
         .contains("30 documents in")
         .contains("IXSCAN SecurityID_1_DateTime_1")
+        .contains("all 5,000 prices are back")
         .contains("was elected in term 2")
         .contains("is SECONDARY")
         .contains("dbHash of")
