@@ -3,7 +3,7 @@
 import { chromium } from "playwright-core";
 import { TIMEOUT_MILLIS } from "./nodes.js";
 
-export const VIEWS = ["Set", "History", "Queries", "Data", "Search", "Replication", "Backups & jobs", "Now"];
+export const VIEWS = ["Set", "History", "Queries", "Data", "Search", "Replication", "Backups & jobs", "Undo", "Now"];
 
 export const launch = () =>
   chromium.launch({

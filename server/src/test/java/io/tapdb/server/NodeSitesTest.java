@@ -122,6 +122,7 @@ final class NodeSitesTest {
             "sizes?contains=%00%22%C3",
             "links",
             "backups",
+            "undo",
             "jobs",
             "jobRuns")) {
       assertThat(get("/api/" + name).code()).as(name).isZero();

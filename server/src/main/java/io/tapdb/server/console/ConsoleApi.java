@@ -61,6 +61,10 @@ public final class ConsoleApi {
           admin("links", "{replicationReport: 1}", Excerpts::linked),
           admin("cluster", "{clusterReplicationStatus: 1, tasks: 5}", Excerpts::bounded),
           admin("backups", "{serverStatus: 1, none: true, backups: 1}", Excerpts::bounded),
+          admin(
+              "undo",
+              "{listUndo: 1, limit: 50, $readPreference: {mode: 'nearest'}}",
+              Excerpts::bounded),
           admin("now", "{currentOp: 1, $idleCursors: true}", Excerpts::current),
           admin("slow", "{getLog: 'global'}", Excerpts::slow),
           config("jobs", "{find: 'jobs', " + WHOLE + "}"),

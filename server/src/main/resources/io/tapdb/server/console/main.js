@@ -14,8 +14,9 @@ import { drawPlots, timeAt } from "./view/plots.js";
 import { queriesView } from "./view/queries.js";
 import { searchView } from "./view/search.js";
 import { setView } from "./view/set.js";
+import { undoView } from "./view/undo.js";
 
-const VIEWS = [setView, hourView, queriesView, dataView, searchView, linksView, backupsView, nowView];
+const VIEWS = [setView, hourView, queriesView, dataView, searchView, linksView, backupsView, undoView, nowView];
 
 /** @type {Choices} */
 const choices = { minutes: 60, moment: null, search: "", contains: "", listing: USUAL_LISTING, unfolded: new Set() };

@@ -45,6 +45,7 @@ interface Replies {
     unreachable: { host: string }[];
   };
   cluster: { databases: { dbName: string; role: string }[]; originState?: string; replicas?: ReplicaReport[] };
+  undo: { enabled: boolean; reachesBackTo?: number; bytes?: number; maxBytes?: number; statements: Statement[] };
   backups: {
     backups: {
       newestAgeSeconds?: number;
@@ -187,6 +188,17 @@ interface ReplicaReport {
   lastFinishedTaskId: number;
   lastPullTime: number;
   tasks: { taskId: number | null; state: string; operations: number; details?: string }[];
+}
+
+interface Statement {
+  id: string;
+  time: number;
+  user: string;
+  application: string;
+  what: string;
+  documents: number;
+  collectionCount: number;
+  collections: { ns: string; obstacle?: string }[];
 }
 
 interface Job {
