@@ -24,7 +24,7 @@ public record LifePlan(long seed, int days, Set<Feature> features, Set<FaultKind
   public static final int DAYS = 12;
 
   /** A feature that is added here leaves all else that a seed draws as it is. */
-  private static final EnumSet<Feature> DRAWN_LAST = EnumSet.of(Feature.DISCONNECTS);
+  private static final EnumSet<Feature> DRAWN_LAST = EnumSet.of(Feature.DISCONNECTS, Feature.UNDO);
 
   /** Adds the features that every life has, and those that the others depend on. */
   public LifePlan {

@@ -4,13 +4,14 @@ package io.tapdb.sim.life;
 import io.tapdb.commands.dispatch.LookupStep;
 import io.tapdb.commands.dispatch.StreamArrival;
 import io.tapdb.engine.plan.DeduplicatingStage;
+import io.tapdb.engine.undo.decide.Reversal;
 import io.tapdb.sim.life.model.Feature;
 import io.tapdb.sim.life.model.Guarantee;
 import io.tapdb.testkit.Mutant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lives find faults of cursors, change streams and index builds. */
+/** Lives find faults of cursors, change streams, index builds and undo. */
 @Tag("release")
 class PlantedDataFaultsTest {
   @Test
@@ -57,6 +58,14 @@ class PlantedDataFaultsTest {
         .assertFound(
             Mutant.of(LookupStep.class, "!found.outlivesClient(invocation.command())", "true"),
             Guarantee.INDEX_BUILDS);
+  }
+
+  @Test
+  void undoOverwritesLaterWrite() {
+    MutantLives.with(Feature.UNDO)
+        .assertFound(
+            Mutant.of(Reversal.class, "Fields.changed(before, after).forEach(written::add);", ""),
+            Guarantee.UNDO);
   }
 
   @Test

@@ -35,6 +35,9 @@ public final class DataWorkloads {
     if (deployment.has(Feature.DISCONNECTS)) {
       all.add(new IndexBuildWorkload(deployment));
     }
+    if (deployment.has(Feature.UNDO)) {
+      all.add(new UndoWorkload(deployment));
+    }
     all.add(new Convergence(deployment));
     return all;
   }

@@ -32,5 +32,7 @@ public enum Feature {
   /** The operator does what health advises. Part of every life. */
   ADVICE,
   /** Clients leave in the middle of their requests, and of index builds. */
-  DISCONNECTS
+  DISCONNECTS,
+  /** The operator takes wrong updates, deletes and drops back with {@code undo}. */
+  UNDO
 }

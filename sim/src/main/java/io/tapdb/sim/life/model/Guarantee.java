@@ -14,6 +14,7 @@ public enum Guarantee {
   STANDBY,
   AVAILABILITY,
   HEALING,
+  UNDO,
   RESTORES,
   RETENTION,
   HEALTH,
