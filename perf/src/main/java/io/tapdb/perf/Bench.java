@@ -25,6 +25,7 @@ import io.tapdb.perf.startup.EmbeddedBenchmark;
 import io.tapdb.perf.startup.StartupBenchmark;
 import io.tapdb.perf.stream.StreamBenchmark;
 import io.tapdb.perf.transaction.TransactionBenchmark;
+import io.tapdb.perf.undo.UndoBenchmark;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Option;
       FlowBenchmark.class,
       MirrorBenchmark.class,
       TransactionBenchmark.class,
+      UndoBenchmark.class,
       StreamBenchmark.class,
       SeriesBenchmark.class,
       SearchBenchmark.class,

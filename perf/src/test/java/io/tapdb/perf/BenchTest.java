@@ -279,6 +279,24 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void undoIsComparedWithItsMistake() throws IOException {
+    List<Document> findings =
+        run(
+            "undo",
+            "--trial",
+            "--members=1",
+            "--warm-up=0",
+            "--pairs=1",
+            "--writes=200",
+            "--rounds=1",
+            "--documents=1000");
+    assertThat(findings)
+        .extracting(finding -> finding.getString("name"))
+        .contains("deleteOne with undo, speed by CPU time", "undo / update, large collection");
+  }
+
+  @Test
+  @Tag("soak")
   void aSetIsMeasuredWithDistantMembers() throws IOException {
     List<Document> findings =
         run(
