@@ -73,6 +73,18 @@ final class DataSet implements AutoCloseable {
     return lane;
   }
 
+  /** Begins a transaction, after its state is rebuilt if that has left memory. */
+  @SuppressWarnings("try") // the snapshot keeps the state until the transaction holds it
+  Transaction begin(Transaction.Start start, boolean memoryOnly) {
+    boolean isShed = start.timestamp() != 0 && past.isShed(start.timestamp());
+    if (isShed && memoryOnly) {
+      throw WouldBlock.INSTANCE;
+    }
+    try (Snapshot rebuilt = isShed ? past.rebuild(start.timestamp()) : null) {
+      return lane.transactions().begin(start);
+    }
+  }
+
   /** Takes the writes of a transaction, or those of others if it is null. */
   Writer writer(Transaction transaction) {
     if (transaction == null) {

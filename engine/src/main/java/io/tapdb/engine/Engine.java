@@ -24,6 +24,7 @@ import io.tapdb.engine.write.IndexFilling;
 import io.tapdb.engine.write.Journal;
 import io.tapdb.engine.write.ParsedLogEntry;
 import io.tapdb.engine.write.RolledBackWrites;
+import io.tapdb.engine.write.Transaction;
 import io.tapdb.engine.write.Transactions;
 import io.tapdb.engine.write.UnfinishedBuild;
 import io.tapdb.oplog.OpTime;
@@ -243,6 +244,15 @@ public final class Engine implements AutoCloseable {
 
   public Undo undo() {
     return undo;
+  }
+
+  /**
+   * Begins a transaction, also at a state that has left memory.
+   *
+   * @throws io.tapdb.document.WouldBlock in that case, if it may only read from memory
+   */
+  public Transaction begin(Transaction.Start start, boolean memoryOnly) {
+    return replicated.begin(start, memoryOnly);
   }
 
   public CatalogChanges catalogChanges() {

@@ -96,6 +96,20 @@ class PastSnapshotsTest {
   }
 
   @Test
+  void aTransactionBeginsAtOne() {
+    for (int round = 0; round < ROUNDS; round++) {
+      round(round);
+    }
+    String read = at(moments.get(8));
+    String inTransaction =
+        read.substring(0, read.length() - 1)
+            + ", lsid: {id: {$uuid: '00000000-0000-4000-8000-000000000001'}},"
+            + " txnNumber: {$numberLong: '1'}, autocommit: false, startTransaction: true}";
+
+    assertThat(node.find(inTransaction).toString()).isEqualTo(moments.get(8).found());
+  }
+
+  @Test
   void theyEndWithTheirTime() {
     for (int round = 0; round < ROUNDS; round++) {
       round(round);

@@ -106,14 +106,17 @@ public final class TransactionUse {
     all.supersede(fields.session(), fields.number());
     long lifetime = all.parameters.transactionLifetimeSecs.get() * 1000;
     Transaction begun =
-        engine.begin(
-            new Transaction.Start(
-                fields.session(),
-                fields.number(),
-                fields.timestamp(),
-                lifetime,
-                stop -> all.workers.schedule(all.parameters.transactionWaitMillis.get(), stop),
-                how -> all.ended(of, fields.number(), how)));
+        all.data
+            .engine()
+            .begin(
+                new Transaction.Start(
+                    fields.session(),
+                    fields.number(),
+                    fields.timestamp(),
+                    lifetime,
+                    stop -> all.workers.schedule(all.parameters.transactionWaitMillis.get(), stop),
+                    how -> all.ended(of, fields.number(), how)),
+                memoryOnly);
     of.begun(begun, all.clock.millis(), all.clock.nanos());
     all.counters().started();
     return begun;
