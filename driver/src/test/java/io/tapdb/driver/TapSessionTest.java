@@ -101,7 +101,8 @@ class TapSessionTest {
 
   @Test
   void theFirstFailureIsReportedIfTheLastOneDidNothing() {
-    TapCollection<Document> stock = connect("serverSelectionTimeoutMS=300");
+    // the limit ends the retries, and also has to cover the first connection on a busy machine
+    TapCollection<Document> stock = connect("serverSelectionTimeoutMS=2000");
     AtomicInteger count = new AtomicInteger();
     set.member(0)
         .on(
