@@ -18,11 +18,11 @@ import org.bson.BsonValue;
 final class UndoText {
   private static final Map<String, String> REASONS =
       Map.of(
-          "writtenAgain", "have a later write of the same field",
-          "existsAgain", "have an _id that exists again",
-          "uniqueKey", "have a unique key that is taken",
-          "refused", "do not fit the indexes or limits any more",
-          "unknownHistory", "have a history that is not known");
+          "writtenAgain", "with a later write of the same field",
+          "existsAgain", "with an _id that exists again",
+          "uniqueKey", "with a unique key that is taken",
+          "refused", "no longer fitting the indexes or limits",
+          "unknownHistory", "with an unknown history");
 
   private static final String OFF =
       "Undo is off, so no old values are kept. --enable turns it on for later mistakes.";
@@ -84,13 +84,9 @@ final class UndoText {
     boolean applied = reply.getBoolean("applied").getValue();
     List<String> lines = new ArrayList<>();
     for (BsonDocument each : rows(reply, "collections")) {
-      lines.add(
-          text(each, "ns")
-              + ": "
-              + number(count(each, "restored"))
-              + (applied ? " documents were put back." : " documents can be put back."));
+      lines.add(text(each, "ns") + ": " + putBack(count(each, "restored"), applied));
       if (count(each, "unchanged") > 0) {
-        lines.add("  " + number(count(each, "unchanged")) + " need no change.");
+        lines.add("  " + number(count(each, "unchanged")) + " with nothing to change.");
       }
       each.getDocument("conflictsByReason")
           .forEach(
@@ -100,9 +96,7 @@ final class UndoText {
                           + number(documents.asNumber().longValue())
                           + " "
                           + REASONS.getOrDefault(reason, reason)
-                          + (applied
-                              ? ", and were left as they are."
-                              : ", and would be left as they are.")));
+                          + (applied ? ": left unchanged." : ": would be left unchanged.")));
       if (each.containsKey("conflictsIn")) {
         lines.add("  " + text(each, "conflictsIn") + " has their old, wrong and present values.");
       }
@@ -115,6 +109,13 @@ final class UndoText {
             ? "This undo has the id " + text(reply, "id") + "."
             : "Nothing was changed. Add --apply to do it.");
     return String.join("\n", lines);
+  }
+
+  private static String putBack(long documents, boolean applied) {
+    String done = documents == 1 ? " was put back." : " were put back.";
+    return number(documents)
+        + (documents == 1 ? " document" : " documents")
+        + (applied ? done : " can be put back.");
   }
 
   private static List<BsonDocument> rows(BsonDocument holder, String field) {
