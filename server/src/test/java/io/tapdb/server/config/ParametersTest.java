@@ -151,6 +151,7 @@ class ParametersTest {
       ttlMonitorEnabled | ALWAYS | true | false | 'maybe'
       ttlMonitorSleepSecs | ALWAYS | 60 | 7 | 0
       writePeriodicNoops | ALWAYS | true | false | 'maybe'
+      undoInNewSets | ALWAYS | true | false | 'maybe'
       """;
 
   /** These belong to the port, and have an effect only with certificates, issuers or other sets. */
