@@ -8,8 +8,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.request.OutputMonitor;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.undo.log.UndoBudget;
-import io.tapdb.engine.undo.log.UndoLog;
 import io.tapdb.engine.undo.log.UndoSettings;
 import io.tapdb.engine.undo.log.UndoTrim;
 import io.tapdb.engine.undo.run.Outcome;
@@ -27,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Takes wrong writes back, and keeps what that needs. Thread-safe. */
 public final class Undo {
@@ -34,6 +35,15 @@ public final class Undo {
   private final CatalogChanges changes;
   private final EnginePorts ports;
   private final UndoTrim trim;
+  private volatile @Nullable Kept kept;
+
+  /**
+   * The extent of the old values.
+   *
+   * @param reach the timestamp after which every change is kept
+   * @param bytes what they take on disk
+   */
+  public record Kept(long reach, long bytes) {}
 
   Undo(DataSet set, CatalogChanges changes, EnginePorts ports) {
     this.set = set;
@@ -70,21 +80,33 @@ public final class Undo {
     set.lane().submit(new StoppableTask<>(task, operation), false, listener);
   }
 
-  /** The second since which every change is kept. */
-  public long reachSeconds() {
-    try (ReadView view = set.readView()) {
-      return UndoLog.firstSecond(view.snapshot(), set.lane().undo().reach(view.snapshot()));
+  /**
+   * What is kept, as of the last {@link #trim}, which alone shortens it. So only a call before the
+   * first one reads the store.
+   *
+   * @return null if that cannot be read
+   */
+  public @Nullable Kept kept() {
+    Kept known = kept;
+    try {
+      return known == null ? measure() : known;
+    } catch (DamagedDataException damaged) {
+      return null;
     }
   }
 
-  /** What the old values take on disk. */
-  public long bytes() {
-    return trim.bytes();
+  private synchronized Kept measure() {
+    try (ReadView view = set.readView()) {
+      Kept now = new Kept(set.lane().undo().reach(view.snapshot()), trim.bytes());
+      kept = now;
+      return now;
+    }
   }
 
   /** Deletes what is no longer kept; by the thread that maintains the store. */
   public void trim(long nowMillis, UndoBudget.Disk disk) throws IOException {
     trim.trim(nowMillis, disk);
+    var unused = measure();
   }
 
   /** Runs a task, on the lane, as soon as {@link #list} has all earlier writes. */

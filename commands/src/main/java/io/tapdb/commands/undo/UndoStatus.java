@@ -20,9 +20,11 @@ public record UndoStatus(NodeData data, ProcessFacts process) {
     Undo undo = data.engine().undo();
     UndoSettings settings = undo.settings();
     into.put("enabled", settings.enabled());
-    if (settings.enabled()) {
-      into.putDate("reachesBackTo", undo.reachSeconds() * 1000).put("seconds", settings.seconds());
-      into.put("bytes", undo.bytes()).put("maxBytes", UndoBudget.limit(settings, disk()));
+    Undo.Kept kept = settings.enabled() ? undo.kept() : null;
+    if (kept != null) {
+      into.putDate("reachesBackTo", settings.firstSecond(kept.reach()) * 1000);
+      into.put("seconds", settings.seconds());
+      into.put("bytes", kept.bytes()).put("maxBytes", UndoBudget.limit(settings, disk()));
     }
     return into;
   }

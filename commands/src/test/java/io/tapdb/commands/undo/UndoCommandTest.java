@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.undo;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.commands.TestNode;
@@ -254,13 +255,13 @@ class UndoCommandTest {
     String id = set.newestId();
     node.allowFlush();
     node.threads().advance(70_000);
-    assertThat(node.engine().undo().bytes()).isPositive();
+    assertThat(requireNonNull(node.engine().undo().kept()).bytes()).isPositive();
     node.ok("admin", "{configureUndo: 1, forget: true}");
     node.allowFlush();
     node.threads().advance(70_000);
 
     assertThat(set.statements()).isEmpty();
-    assertThat(node.engine().undo().bytes()).isZero();
+    assertThat(requireNonNull(node.engine().undo().kept()).bytes()).isZero();
     node.fails("admin", 4, "{undo: '" + id + "', apply: true}");
   }
 }

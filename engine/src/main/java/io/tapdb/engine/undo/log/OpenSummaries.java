@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.catalog.CollectionEntry;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
 import io.tapdb.engine.store.VersionStore;
@@ -125,7 +126,7 @@ final class OpenSummaries {
           return table;
         }
       }
-    } catch (TapdbException closedOrDamaged) {
+    } catch (TapdbException | DamagedDataException closedOrDamaged) {
       // a count in a list is not worth the lane
     }
     return 0;

@@ -14,6 +14,7 @@ import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.Signature;
 import io.tapdb.engine.catalog.ViewEntry;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Snapshot;
@@ -104,11 +105,6 @@ public final class UndoLog {
       long kept = rows.next() ? LogRow.timestamp(rows.value()) : rowTimestamp;
       return Long.compareUnsigned(kept, since) > 0 ? kept : since;
     }
-  }
-
-  /** The first second of which a snapshot has every change, or in which undo was turned on. */
-  public static long firstSecond(Snapshot snapshot, long reach) {
-    return (reach >>> Integer.SIZE) + (reach == UndoSettings.read(snapshot).since() ? 0 : 1);
   }
 
   public Signers signers() {
@@ -325,7 +321,7 @@ public final class UndoLog {
       if (!Arrays.equals(now.get(Tables.UNDO_DROPS, dropped.key()), dropped.encode())) {
         return;
       }
-    } catch (TapdbException closedOrDamaged) {
+    } catch (TapdbException | DamagedDataException closedOrDamaged) {
       return;
     }
     byte[] rest = whole ? null : dropped.withoutRecords("there was no room to keep it").encode();

@@ -60,6 +60,13 @@ public record UndoSettings(
         .build();
   }
 
+  /** The first second of which a log with that reach has every change, or in which it began. */
+  public long firstSecond(long reach) {
+    return Long.compareUnsigned(reach, since) > 0
+        ? (reach >>> Integer.SIZE) + 1
+        : since >>> Integer.SIZE;
+  }
+
   /** Why the old values of a collection are not kept; null if they are. */
   @Nullable String whyNotKept(CollectionEntry collection) {
     if (collection.isTimeSeries()) {

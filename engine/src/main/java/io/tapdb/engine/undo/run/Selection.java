@@ -9,7 +9,7 @@ import io.tapdb.engine.undo.decide.StatementIds;
 import io.tapdb.engine.undo.log.LoggedChange;
 import io.tapdb.engine.undo.log.Signers;
 import io.tapdb.engine.undo.log.Summary;
-import io.tapdb.engine.undo.log.UndoLog;
+import io.tapdb.engine.undo.log.UndoSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +59,7 @@ record Selection(
   private static Selection of(Mistake.Span span, ReadView view, long reach) {
     CollectionEntry collection = view.catalog().find(span.namespace());
     long seconds = span.fromMillis() / 1000;
-    long firstSecond = UndoLog.firstSecond(view.snapshot(), reach);
+    long firstSecond = UndoSettings.read(view.snapshot()).firstSecond(reach);
     String obstacle = "";
     if (collection == null) {
       obstacle = "it does not exist; if it was dropped, undo that statement";
