@@ -230,7 +230,8 @@ class ChangeStreamTest {
 
   @Test
   void whatIsFromBeforeTheLevelWasRaisedIsShownToo() {
-    try (TestSet set = set()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
+      set.advance(3000);
       TestMember primary = set.primary();
       Doc old =
           primary.ok(
@@ -372,7 +373,7 @@ class ChangeStreamTest {
 
   @Test
   void aSecondaryThatHasTheLevelRaisedPassesErrorsOnAndLeavesNoCursor() {
-    try (TestSet set = TestSet.of(3, Map.of("enableTestCommands", "1")).initiate()) {
+    try (TestSet set = TestSet.of(3, Map.of("enableTestCommands", "1")).atLevelZero().initiate()) {
       set.advance(3000);
       set.primary()
           .ok(

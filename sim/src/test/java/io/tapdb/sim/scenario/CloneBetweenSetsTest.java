@@ -8,6 +8,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Json;
 import io.tapdb.replica.level.FeatureLevel;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonWriterSettings;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class CloneBetweenSetsTest {
   private static final int DOCUMENTS = 3200;
 
-  private final TwoSets sets = TwoSets.of(3, 3);
+  private final TwoSets sets = new TwoSets(3, Map.of(), 3, Map.of("undoInNewSets", "false"));
   private final TestSet a = sets.a();
   private final TestSet b = sets.b();
   private final String clone = "{cloneCollection: 'db1.mt', from: '" + a.uri() + "'";

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,18 +25,29 @@ final class Clusters implements AutoCloseable {
 
   private final TestWorld world = new TestWorld();
   private final List<TestSet> sets = new ArrayList<>();
+  private final UnaryOperator<TestSet> preparation;
   final TestSet origin;
   final TestSet replica;
 
   /** Sets of those sizes. */
   Clusters(int ofOrigin, int ofReplica) {
+    this(ofOrigin, ofReplica, UnaryOperator.identity());
+  }
+
+  /** Sets that begin {@link TestSet#atLevelZero}. */
+  static Clusters atLevelZero(int ofOrigin, int ofReplica) {
+    return new Clusters(ofOrigin, ofReplica, TestSet::atLevelZero);
+  }
+
+  private Clusters(int ofOrigin, int ofReplica, UnaryOperator<TestSet> preparation) {
+    this.preparation = preparation;
     origin =
         add(ofOrigin, Map.of(REPLICAS, "1", "enableTestCommands", "1", "ttlMonitorSleepSecs", "1"));
     replica = addReplica(ofReplica);
   }
 
   TestSet add(int size, Map<String, String> parameters) {
-    sets.add(new TestSet(world, "s" + sets.size(), size, parameters).initiate());
+    sets.add(preparation.apply(new TestSet(world, "s" + sets.size(), size, parameters)).initiate());
     return sets.getLast();
   }
 

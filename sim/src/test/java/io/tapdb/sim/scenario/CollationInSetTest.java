@@ -13,7 +13,7 @@ class CollationInSetTest {
   private static final String ALL = ", writeConcern: {w: 3}}";
 
   private static TestSet set() {
-    TestSet set = TestSet.of(3).atLevelZero().initiate();
+    TestSet set = TestSet.of(3).initiate();
     set.advance(3000);
     set.primary().ok("{create: 'c', " + NO_CASE + ALL);
     set.primary().ok("{insert: 'c', documents: [{_id: 'a', n: 1}, {_id: 'b', n: 2}]" + ALL);
@@ -93,7 +93,7 @@ class CollationInSetTest {
 
   @Test
   void withAnOlderMemberQueriesHaveCollationsButDefinitionsDoNot() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember primary = set.primary();
       set.members().stream()
           .filter(each -> each != primary)

@@ -5,6 +5,7 @@ import static io.tapdb.sim.scenario.Comparing.SMALL_RANGES;
 import static io.tapdb.sim.scenario.Comparing.begin;
 import static io.tapdb.sim.scenario.Comparing.compare;
 import static io.tapdb.sim.scenario.Comparing.end;
+import static io.tapdb.sim.scenario.Comparing.fill;
 import static io.tapdb.sim.scenario.Comparing.filled;
 import static io.tapdb.sim.scenario.Comparing.flush;
 import static io.tapdb.sim.scenario.Comparing.health;
@@ -49,8 +50,8 @@ class ComparedEqualMembersTest {
       assertThat(set.sent(primary, Comparison.RANGE_COMMAND)).isZero();
       assertThat(set.sent(primary, Comparison.RESULTS_COMMAND)).isZero();
       set.advance(60_000);
-      // documents, their keys in two indexes, and the collection
-      assertThat(at(health(secondary(set)), "comparison.last.entries").int64()).isEqualTo(301);
+      // documents, their keys in two indexes, and the collection; three of the feature level
+      assertThat(at(health(secondary(set)), "comparison.last.entries").int64()).isEqualTo(304);
       long sent = set.sent(primary, Comparison.RANGE_COMMAND);
       set.advance(60_000);
       assertThat(set.sent(primary, Comparison.RANGE_COMMAND)).isEqualTo(sent);
@@ -292,7 +293,7 @@ class ComparedEqualMembersTest {
   void aRangeDoesNotEndAtALongKey() {
     try (TestSet set = filled(2, "")) {
       insert(set, "c", 100, 3, "{_id: #, k: '" + "k".repeat(70_000) + "#'}");
-      assertThat(at(compare(set), "comparison.last.entries").int64()).isEqualTo(310);
+      assertThat(at(compare(set), "comparison.last.entries").int64()).isEqualTo(313);
     }
   }
 
@@ -336,7 +337,8 @@ class ComparedEqualMembersTest {
 
   @Test
   void anOlderVersionIsAskedOnce() {
-    try (TestSet set = filled(2, "priority: 0, votes: 0")) {
+    try (TestSet set =
+        fill(TestSet.of(2, SMALL_RANGES).atLevelZero().initiate("priority: 0, votes: 0"))) {
       TestMember old = set.member(1);
       old.restartKnowing(0);
       set.advance(5000);

@@ -36,7 +36,10 @@ final class Comparing {
 
   /** A set with 100 documents and an index in the collection c. */
   static TestSet filled(int size, String lastMember) {
-    TestSet set = TestSet.of(size, SMALL_RANGES).initiate(lastMember);
+    return fill(TestSet.of(size, SMALL_RANGES).initiate(lastMember));
+  }
+
+  static TestSet fill(TestSet set) {
     set.ok("test", "{createIndexes: 'c', indexes: [{key: {k: 1}, name: 'k'}]}");
     insert(set, "c", 0, 100, "{_id: #, k: 'key#', v: 'value'}");
     set.advance(3000);

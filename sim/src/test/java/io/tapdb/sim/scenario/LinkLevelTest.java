@@ -106,7 +106,7 @@ class LinkLevelTest {
 
   @Test
   void anOriginCarriesNoDatabaseUntilAllMembersKnowHow() {
-    try (Clusters clusters = new Clusters(3, 1)) {
+    try (Clusters clusters = Clusters.atLevelZero(3, 1)) {
       TestSet origin = clusters.origin;
       TestMember old = downgrade(origin);
       fill(origin, "db.c", 1, 3);
@@ -123,7 +123,7 @@ class LinkLevelTest {
 
   @Test
   void aReplicaBeginsWhenItsLastMemberIsUpgraded() {
-    try (Clusters clusters = new Clusters(1, 1)) {
+    try (Clusters clusters = Clusters.atLevelZero(1, 1)) {
       clusters.origin.setParameter(Clusters.REPLICAS, "2");
       fill(clusters.origin, "db.c", 1, 3);
       turn(clusters.origin, "db", true);

@@ -156,7 +156,7 @@ class RetentionInSetTest {
 
   @Test
   void whileAMemberIsOlderOnlyClusteredCollectionsExpire() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember old = set.member(set.primary() == set.member(0) ? 1 : 0);
       old.restartKnowing(3);
       set.advance(5000);

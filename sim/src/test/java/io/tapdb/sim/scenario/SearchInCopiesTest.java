@@ -82,7 +82,7 @@ class SearchInCopiesTest {
   @Test
   @Tag("full")
   void aReplicaFollowsTheDefinitionsAndItsReadersPassOverThem() {
-    try (Clusters clusters = new Clusters(1, 1)) {
+    try (Clusters clusters = Clusters.atLevelZero(1, 1)) {
       TestSet origin = clusters.origin;
       TestSet replica = clusters.replica;
       fill(origin, 1, DOCUMENTS);
@@ -155,7 +155,7 @@ class SearchInCopiesTest {
   @Test
   @Tag("full")
   void aReplicaWithAnOlderMemberGoesOnWithoutThemUntilItIsUpgraded() {
-    try (Clusters clusters = new Clusters(1, 3)) {
+    try (Clusters clusters = Clusters.atLevelZero(1, 3)) {
       TestMember old = downgrade(clusters.replica);
       fill(clusters.origin, 1, 3);
       clusters.origin.ok("db", creating("c", "default", TITLES));

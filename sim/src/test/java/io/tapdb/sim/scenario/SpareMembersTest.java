@@ -155,7 +155,7 @@ class SpareMembersTest {
 
   @Test
   void aSetWithAnOlderMemberGetsNoSpare() {
-    try (TestSet set = TestSet.of(3).initiate()) {
+    try (TestSet set = TestSet.of(3).atLevelZero().initiate()) {
       TestMember old = set.member(set.primary() == set.member(0) ? 1 : 0);
       old.restartKnowing(3);
       set.advance(5000);

@@ -25,7 +25,7 @@ class TimeSeriesInSetsTest {
   private static final String DELETE = "{delete: 'c', deletes: [{q: {v: 7}, limit: 0}]}";
   private static final long DAY_MILLIS = 86_400_000;
 
-  private final Clusters clusters = new Clusters(1, 1);
+  private final Clusters clusters = Clusters.atLevelZero(1, 1);
   private final TestSet a = clusters.origin;
   private final TestSet b = clusters.replica;
   private final long now = a.clock().millis();

@@ -36,6 +36,6 @@ class MemberTableTest {
     assertThat(end).anyMatch(row -> row.matches(" +ms  m0 +m1 +m2"));
     assertThat(rows).allMatch(row -> row.length() <= TERMINAL_WIDTH);
     // durable and committed on the primary, while nobody else has it
-    assertThat(end.getLast()).containsPattern("[Pp]1 0:2 = = +I1 none = = +I1 none = =");
+    assertThat(end.getLast()).containsPattern("[Pp]1 0:5 = = +I1 none = = +I1 none = =");
   }
 }

@@ -46,7 +46,7 @@ class PlantedBugsTest {
   void forgettingTheVoteAtARestartIsFound() {
     Strategies forgetful = Strategies.HONEST.with(PlantedBugsTest::forgetVote);
     // the term is forgotten too, so entries of a replaced primary are accepted
-    assertFound(15, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
+    assertFound(23, forgetful, "OneVotePerTerm", "OneLeaderPerTerm", "LeaderHasAllCommitted");
   }
 
   /** It votes as if it had never had an entry. */
@@ -76,7 +76,7 @@ class PlantedBugsTest {
 
   private static void forgetVote(MemoryDisk disk) throws IOException {
     VoteRecord last = new MemberFiles(disk).vote();
-    if (!last.equals(VoteRecord.NONE)) {
+    if (last.term() >= 0) {
       // the object that has read the vote would refuse an earlier one
       new MemberFiles(disk).store(new VoteRecord(last.term() - 1, 0));
     }
