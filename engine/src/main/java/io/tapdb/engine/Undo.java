@@ -8,7 +8,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.request.IndexBuildListener;
 import io.tapdb.engine.request.OutputMonitor;
-import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.engine.undo.log.UndoBudget;
 import io.tapdb.engine.undo.log.UndoSettings;
 import io.tapdb.engine.undo.log.UndoTrim;
@@ -83,16 +82,10 @@ public final class Undo {
   /**
    * What is kept, as of the last {@link #trim}, which alone shortens it. So only a call before the
    * first one reads the store.
-   *
-   * @return null if that cannot be read
    */
-  public @Nullable Kept kept() {
+  public Kept kept() {
     Kept known = kept;
-    try {
-      return known == null ? measure() : known;
-    } catch (DamagedDataException damaged) {
-      return null;
-    }
+    return known == null ? measure() : known;
   }
 
   private synchronized Kept measure() {

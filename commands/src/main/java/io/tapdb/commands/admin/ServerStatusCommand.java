@@ -9,6 +9,7 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Truth;
+import io.tapdb.engine.store.DamagedDataException;
 import io.tapdb.replica.identity.Action;
 import io.tapdb.replica.node.FeatureLevels;
 import io.tapdb.replica.port.NodeClock;
@@ -83,12 +84,21 @@ public final class ServerStatusCommand extends Command {
     for (Section each : sections) {
       Value asked = command.get(each.name());
       if (isSet(asked, each.byDefault() ? !none : all) && each.exists().getAsBoolean()) {
-        each.content()
-            .accept(asked.isDocument() ? asked.doc() : Doc.EMPTY, reply.open(each.name()));
-        reply.close();
+        reply.put(each.name(), read(each, asked.isDocument() ? asked.doc() : Doc.EMPTY));
       }
     }
     return reply;
+  }
+
+  /** A section that meets damage is missing: the others are needed most on such a member. */
+  private static Value read(Section section, Doc options) {
+    DocWriter fields = new DocWriter();
+    try {
+      section.content().accept(options, fields);
+      return Value.of(fields.build());
+    } catch (DamagedDataException damaged) {
+      return Value.MISSING;
+    }
   }
 
   private static boolean isSet(Value asked, boolean otherwise) {

@@ -20,8 +20,8 @@ public record UndoStatus(NodeData data, ProcessFacts process) {
     Undo undo = data.engine().undo();
     UndoSettings settings = undo.settings();
     into.put("enabled", settings.enabled());
-    Undo.Kept kept = settings.enabled() ? undo.kept() : null;
-    if (kept != null) {
+    if (settings.enabled()) {
+      Undo.Kept kept = undo.kept();
       into.putDate("reachesBackTo", settings.firstSecond(kept.reach()) * 1000);
       into.put("seconds", settings.seconds());
       into.put("bytes", kept.bytes()).put("maxBytes", UndoBudget.limit(settings, disk()));

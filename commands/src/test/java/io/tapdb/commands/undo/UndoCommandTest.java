@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.commands.undo;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.commands.TestNode;
@@ -255,13 +254,13 @@ class UndoCommandTest {
     String id = set.newestId();
     node.allowFlush();
     node.threads().advance(70_000);
-    assertThat(requireNonNull(node.engine().undo().kept()).bytes()).isPositive();
+    assertThat(node.engine().undo().kept().bytes()).isPositive();
     node.ok("admin", "{configureUndo: 1, forget: true}");
     node.allowFlush();
     node.threads().advance(70_000);
 
     assertThat(set.statements()).isEmpty();
-    assertThat(requireNonNull(node.engine().undo().kept()).bytes()).isZero();
+    assertThat(node.engine().undo().kept().bytes()).isZero();
     node.fails("admin", 4, "{undo: '" + id + "', apply: true}");
   }
 }
