@@ -6,6 +6,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.engine.catalog.CatalogHistory;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.define.ReplicatedIndexBuilds;
+import io.tapdb.engine.modify.Validators;
 import io.tapdb.engine.query.Aggregations;
 import io.tapdb.engine.query.Queries;
 import io.tapdb.engine.request.IndexBuildListener;
@@ -85,7 +86,8 @@ public final class Engine implements AutoCloseable {
     Aggregations aggregations =
         new Aggregations(queries, ports.clock(), ports.random(), ports.spills(), search);
     this.reads = new Reads(sets, queries, aggregations);
-    this.writes = new Writes(sets, queries, aggregations, ports);
+    Validators validators = new Validators(queries, replicated.catalogs().newest().maxBytes());
+    this.writes = new Writes(sets, queries, aggregations, validators, ports);
     this.outputs =
         new Outputs(sets, replicated, reads, aggregations, writes::context, ports.workers());
     this.indexBuilds = new IndexBuilds(ports.workers());

@@ -53,12 +53,13 @@ public final class Writes {
       Function<Namespace, DataSet> sets,
       Queries queries,
       Aggregations aggregations,
+      Validators validators,
       EnginePorts ports) {
     this.sets = sets;
     this.queries = queries;
     this.aggregations = aggregations;
     this.ports = ports;
-    this.validators = new Validators(queries);
+    this.validators = validators;
     this.timestamps = new Timestamps(ports.clock());
     this.ids = new ObjectIds(ports.clock(), ports.random());
   }

@@ -3,8 +3,11 @@ package io.tapdb.commands.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.tapdb.commands.TestNode;
 import io.tapdb.document.bson.Doc;
+import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Goal: no path stores a document that the validator refuses, unless the request bypasses it. */
 class ValidatorsTest {
@@ -39,6 +43,47 @@ class ValidatorsTest {
 
   private int invalid() {
     return node.ok("{count: 'c', query: {n: {$lt: 0}}}").get("n").int32();
+  }
+
+  @Test
+  void collectionsWithTheSameRulesShareTheParsedValidator() {
+    String rules =
+        IntStream.range(0, 200)
+            .mapToObj(i -> "f" + i + ": {bsonType: 'string', pattern: '^[a-z]+$'}")
+            .collect(Collectors.joining(", ", "{$jsonSchema: {properties: {", "}}}"));
+    for (String name : List.of("first", "second")) {
+      node.ok("{create: '" + name + "', validator: " + rules + "}");
+    }
+
+    long parsing = allocatedBy("{insert: 'first', documents: [{f1: 'a'}]}");
+
+    assertThat(allocatedBy("{insert: 'second', documents: [{f1: 'a'}]}")).isLessThan(parsing / 4);
+  }
+
+  private long allocatedBy(String request) {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    node.ok(request);
+    return threads.getCurrentThreadAllocatedBytes() - before;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "validationAction: 'warn'",
+        "validationLevel: 'moderate'",
+        "collation: {locale: 'en', strength: 2}"
+      })
+  void anEqualValidatorKeepsTheOtherOptionsOfItsCollection(String option) {
+    node.ok("{create: 'strict', validator: {s: 'a'}}");
+    node.ok("{create: 'lenient', validator: {s: 'a'}, " + option + "}");
+    for (String name : List.of("strict", "lenient", "strict")) {
+      node.ok("{insert: '" + name + "', documents: [{s: 'b'}]" + BYPASS);
+
+      Doc reply = run("{update: '" + name + "', updates: [{q: {s: 'b'}, u: {$set: {s: 'A'}}}]}");
+
+      assertThat(reply.has("writeErrors")).as(name).isEqualTo(name.equals("strict"));
+    }
   }
 
   static Stream<String> invalidWrites() {

@@ -6,7 +6,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.validation.Validator;
@@ -14,6 +16,9 @@ import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.query.CurrentOperation;
 import io.tapdb.engine.query.DefinitionParsing;
 import io.tapdb.engine.query.Queries;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -26,8 +31,12 @@ public final class Validators {
   /** The variables that differ between requests, but are constants in a parsed expression. */
   private static final List<String> OF_REQUEST = List.of("$$NOW", "$$CLUSTER_TIME", "$$USER_ROLES");
 
-  /** Beyond this, the validators of collections that are rarely written are parsed again. */
-  private static final int MAX_IDLE_BYTES = 32 << 20;
+  /** The options that a parsed validator depends on. */
+  private static final List<String> RULES =
+      List.of(Validator.OPTION, Validator.LEVEL, Validator.ACTION, Collation.FIELD);
+
+  private static final int MIN_IDLE_BYTES = 32 << 20;
+  private static final int MAX_IDLE_BYTES = 1 << 30;
 
   private static final int FORM_BYTES = 512;
 
@@ -43,21 +52,31 @@ public final class Validators {
 
   private final Queries queries;
 
+  /** Beyond this, the validators of collections that are rarely written are parsed again. */
+  private final int idleBytes;
+
+  /** By the identity of a collection's options, which is new with each change of them. */
+  private final Cache<Doc, ByteBuffer> digests =
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
   /**
-   * The pools by the identity of a collection's options, which is new with each change of them. One
+   * The pools by the digest of their rules, so collections with the same rules share one. A pool
    * has as many forms as writes have been checked at the same time. A form for which it has no room
    * serves one document.
    */
-  private final Cache<Doc, Pool> pools =
-      Caffeine.newBuilder()
-          .weakKeys()
-          .maximumWeight(MAX_IDLE_BYTES)
-          .weigher((Doc options, Pool pool) -> (int) Math.min(pool.bytes(), MAX_IDLE_BYTES))
-          .executor(Runnable::run)
-          .build();
+  private final Cache<ByteBuffer, Pool> pools;
 
-  public Validators(Queries queries) {
+  /** Keeps parsed forms in a quarter of the bytes that the catalog may take. */
+  public Validators(Queries queries, long catalogBytes) {
     this.queries = queries;
+    this.idleBytes = Math.clamp(catalogBytes / 4, MIN_IDLE_BYTES, MAX_IDLE_BYTES);
+    this.pools =
+        Caffeine.newBuilder()
+            .maximumWeight(idleBytes)
+            .weigher(
+                (ByteBuffer digest, Pool pool) -> Math.clamp(pool.bytes(), FORM_BYTES, idleBytes))
+            .executor(Runnable::run)
+            .build();
   }
 
   /**
@@ -68,11 +87,11 @@ public final class Validators {
    */
   void check(
       CollectionEntry collection, Namespace shown, Doc before, Doc after, WriteContext context) {
-    Pool pool =
-        pools.get(collection.options(), options -> new Pool(new ConcurrentLinkedDeque<>(), 0));
+    ByteBuffer digest = digests.get(collection.options(), Validators::digestOf);
+    Pool pool = pools.get(digest, absent -> new Pool(new ConcurrentLinkedDeque<>(), 0));
     Parsed parsed = pool.idle().pollFirst();
     if (parsed == null) {
-      parsed = parse(collection.options(), context.operation());
+      parsed = parse(collection.options(), digest, context.operation());
     }
     parsed.operation().pass(context.operation());
     try {
@@ -95,23 +114,36 @@ public final class Validators {
     }
   }
 
-  private Parsed parse(Doc options, Operation first) {
+  private static ByteBuffer digestOf(Doc options) {
+    DocWriter rules = new DocWriter(options.length());
+    RULES.forEach(name -> rules.put(name, options.get(name)));
+    Doc text = rules.build();
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update(text.bytes(), text.offset(), text.length());
+      return ByteBuffer.wrap(digest.digest());
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every JDK has SHA-256", impossible);
+    }
+  }
+
+  private Parsed parse(Doc options, ByteBuffer digest, Operation first) {
     CurrentOperation operation = new CurrentOperation(first);
     ParseContext parsing = queries.parsing(operation);
     Validator validator = DefinitionParsing.validator(options, parsing);
     Value text = options.get(Validator.OPTION);
     boolean reusable = OF_REQUEST.stream().noneMatch(name -> ExpressionText.mentions(text, name));
-    return new Parsed(validator, operation, reusable && makeRoom(options, parsing.cost().bytes()));
+    return new Parsed(validator, operation, reusable && makeRoom(digest, parsing.cost().bytes()));
   }
 
   /** The first form may be larger than all others together, or each write would parse it. */
-  private synchronized boolean makeRoom(Doc options, long parsedBytes) {
-    Pool pool = pools.getIfPresent(options);
+  private synchronized boolean makeRoom(ByteBuffer digest, long parsedBytes) {
+    Pool pool = pools.getIfPresent(digest);
     long bytes = FORM_BYTES + parsedBytes;
-    if (pool == null || pool.bytes() + bytes > MAX_IDLE_BYTES * (pool.bytes() == 0 ? 2L : 1)) {
+    if (pool == null || pool.bytes() + bytes > idleBytes * (pool.bytes() == 0 ? 2L : 1)) {
       return false;
     }
-    pools.put(options, new Pool(pool.idle(), pool.bytes() + bytes));
+    pools.put(digest, new Pool(pool.idle(), pool.bytes() + bytes));
     return true;
   }
 }
