@@ -8,6 +8,7 @@ import io.tapdb.engine.modify.DocumentEdit;
 import io.tapdb.engine.modify.StoredDocuments;
 import io.tapdb.engine.modify.WriteContext;
 import io.tapdb.engine.write.StoppableTask;
+import io.tapdb.engine.write.SystemWrites;
 import io.tapdb.engine.write.WriteListener;
 import java.util.function.Function;
 
@@ -26,13 +27,13 @@ public final class SystemCollections {
    * that it has applied since it opened its data. Cheap.
    */
   public boolean changedAfter(long timestamp) {
-    return Long.compareUnsigned(replicated.lane().lastSystemWrite(), timestamp) > 0;
+    return recent().hasAnyAfter(timestamp);
   }
 
   /** Reads them as they are now; may wait for the disk. */
   public <R> R read(Operation operation, Function<StoredDocuments, R> reader) {
     try (ReadView view = replicated.readView()) {
-      return reader.apply(new StoredDocuments(view, context(operation)));
+      return reader.apply(new StoredDocuments(view, context(operation), recent()));
     }
   }
 
@@ -44,13 +45,18 @@ public final class SystemCollections {
       WriteListener<R> listener) {
     replicated
         .lane()
-        .submit(DocumentEdit.task(change, asOneEntry, context(operation)), false, listener);
+        .submit(
+            DocumentEdit.task(change, asOneEntry, context(operation), recent()), false, listener);
   }
 
   /** Begins or ends the block of users' writes. */
   public void blockWrites(
       BlockWrites change, Operation operation, WriteListener<Boolean> listener) {
     replicated.lane().submit(new StoppableTask<>(change, operation), false, listener);
+  }
+
+  private SystemWrites recent() {
+    return replicated.lane().systemWrites();
   }
 
   private WriteContext context(Operation operation) {

@@ -16,6 +16,7 @@ import io.tapdb.replica.auth.access.AccessControl;
 import io.tapdb.replica.auth.access.AccountChanges;
 import io.tapdb.replica.auth.account.AccountDamage;
 import io.tapdb.replica.auth.account.RoleEdits;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.auth.account.UserEdits;
 import io.tapdb.replica.concern.WriteConcern;
 import io.tapdb.replica.identity.QualifiedName;
@@ -77,6 +78,10 @@ final class AccountWrites {
 
   RoleEdits roles(DocumentEdit edit) {
     return new RoleEdits(edit, access.random());
+  }
+
+  UserDirectory directory() {
+    return access.directory().current();
   }
 
   private void one(Invocation invocation, Consumer<DocumentEdit> change) {

@@ -62,14 +62,17 @@ final class RoleChangeCommands {
             Set.of(),
             (call, arguments) -> {
               QualifiedName role = AccountWrites.named(call.command(), call.database());
-              writes.many(call, false, edit -> writes.roles(edit).drop(role));
+              writes.many(call, false, edit -> writes.roles(edit).drop(role, writes.directory()));
             }),
         command(
             CommandSpec.of("dropAllRolesFromDatabase", "drops all roles of a database")
                 .needs(Action.DROP_ROLE.onDatabase()),
             Set.of(),
             (call, arguments) ->
-                writes.many(call, true, edit -> writes.roles(edit).dropAll(call.database()))));
+                writes.many(
+                    call,
+                    true,
+                    edit -> writes.roles(edit).dropAll(call.database(), writes.directory()))));
   }
 
   private List<Command> ofParts() {

@@ -66,14 +66,7 @@ record Selection(boolean isAll, String database, List<QualifiedName> names) {
           }
         };
     if (isAll) {
-      String prefix = database.isEmpty() ? "" : database + ".";
-      stored.forEach(
-          collection,
-          document -> {
-            if (document.get("_id").isString() && document.get("_id").string().startsWith(prefix)) {
-              add.accept(document);
-            }
-          });
+      stored.forEachOf(collection, database, add);
     }
     names.stream()
         .map(name -> stored.find(collection, name.id()))

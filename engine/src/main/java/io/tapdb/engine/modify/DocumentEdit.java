@@ -18,6 +18,7 @@ import io.tapdb.engine.session.SessionState;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.engine.write.NewNames;
 import io.tapdb.engine.write.PlanBuilder;
+import io.tapdb.engine.write.SystemWrites;
 import io.tapdb.engine.write.WriteTask;
 import java.util.List;
 import java.util.function.Function;
@@ -37,10 +38,10 @@ public final class DocumentEdit {
   private int changes;
   private boolean hasLeftSome;
 
-  private DocumentEdit(ReadView view, WriteContext context) {
+  private DocumentEdit(ReadView view, WriteContext context, SystemWrites recent) {
     this.view = view;
     this.context = context;
-    this.stored = new StoredDocuments(view, context);
+    this.stored = new StoredDocuments(view, context, recent);
     this.plan = new PlanBuilder(view);
   }
 
@@ -52,11 +53,14 @@ public final class DocumentEdit {
    *     crash nor a rollback can keep some of them
    */
   public static <R> WriteTask<R> task(
-      Function<DocumentEdit, R> change, boolean asOneEntry, WriteContext context) {
+      Function<DocumentEdit, R> change,
+      boolean asOneEntry,
+      WriteContext context,
+      SystemWrites recent) {
     return new WriteTask<>() {
       @Override
       public Planned<R> plan(ReadView view) {
-        DocumentEdit edit = new DocumentEdit(view, context);
+        DocumentEdit edit = new DocumentEdit(view, context, recent);
         R answer = change.apply(edit);
         if (asOneEntry && edit.changes > 1) {
           edit.logTogether();

@@ -4,6 +4,9 @@ package io.tapdb.engine.modify;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.KeyWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
@@ -13,7 +16,11 @@ import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
+import io.tapdb.engine.write.SystemWrites;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /** Reads the node's own small collections, whose ids are strings, all at one moment. */
@@ -22,9 +29,22 @@ public final class StoredDocuments {
 
   private final ReadView view;
   private final WriteContext context;
+  private final SystemWrites recent;
+
+  /** Which state of which engine was read. It keeps no data in memory. */
+  public static final class Moment {
+    private final SystemWrites source;
+    private final long timestamp;
+
+    private Moment(SystemWrites source, long timestamp) {
+      this.source = source;
+      this.timestamp = timestamp;
+    }
+  }
 
   /** Reads from a view, which stays the caller's to close. */
-  public StoredDocuments(ReadView view, WriteContext context) {
+  public StoredDocuments(ReadView view, WriteContext context, SystemWrites recent) {
+    this.recent = recent;
     this.view = view;
     this.context = context;
   }
@@ -32,6 +52,28 @@ public final class StoredDocuments {
   /** The timestamp of the newest write that it shows. */
   public long timestamp() {
     return view.timestamp();
+  }
+
+  public Moment moment() {
+    return new Moment(recent, timestamp());
+  }
+
+  /**
+   * Changes that include every record of {@code admin.system.*} that differs between this moment
+   * and another, earlier or later one; empty if they are not known.
+   */
+  public Optional<List<SystemWrites.Change>> changesSince(Moment other) {
+    boolean isEarlier = Long.compareUnsigned(other.timestamp, timestamp()) < 0;
+    return other.source.equals(recent)
+        ? recent.after(isEarlier ? other.timestamp : timestamp())
+        : Optional.empty();
+  }
+
+  /** The document with that record id, or null. */
+  public Doc record(Namespace collection, long recordId) {
+    CollectionEntry entry = view.find(collection);
+    byte[] record = entry == null ? null : view.snapshot().record(entry.recordTable(), recordId);
+    return record == null ? null : new Doc(record);
   }
 
   /** The document with that id, or null. */
@@ -76,25 +118,74 @@ public final class StoredDocuments {
     return entry == null || view.snapshot().totals(entry.recordTable()).records() == 0;
   }
 
-  /** Whether a collection exists and {@code validate} finds errors in it. */
+  /**
+   * Whether a collection of {@code admin.system.*} exists and {@code validate} finds errors in it.
+   * A sound one is read only once.
+   */
   public boolean isDamaged(Namespace collection) {
     CollectionEntry entry = view.find(collection);
-    return entry != null
-        && !Validation.errors(entry, view, context.queries().parsing(context.operation()))
-            .isEmpty();
+    if (entry == null || recent.isSound(collection, timestamp())) {
+      return false;
+    }
+    if (!Validation.errors(entry, view, context.queries().parsing(context.operation())).isEmpty()) {
+      return true;
+    }
+    recent.foundSound(collection, timestamp());
+    return false;
   }
 
   /** Passes on all documents of a collection, in the order in which they were inserted. */
   public void forEach(Namespace collection, Consumer<Doc> action) {
+    forEachRecord(collection, (document, recordId) -> action.accept(document));
+  }
+
+  /** The same with their record ids. */
+  public void forEachRecord(Namespace collection, ObjLongConsumer<Doc> action) {
     CollectionEntry entry = view.find(collection);
-    if (entry == null) {
+    if (entry != null) {
+      scan(
+          entry.recordTable(),
+          KeyRange.ALL,
+          row -> action.accept(new Doc(row.value()), Tables.recordId(row.key())));
+    }
+  }
+
+  /**
+   * Passes on the documents whose id is the name of a database, a dot and more.
+   *
+   * @param database empty for every id that is a string
+   */
+  public void forEachOf(Namespace collection, String database, Consumer<Doc> action) {
+    String prefix = database.isEmpty() ? "" : database + ".";
+    Consumer<Doc> chosen =
+        document -> {
+          Value id = document == null ? Value.MISSING : document.get("_id");
+          if (id.isString() && id.string().startsWith(prefix)) {
+            action.accept(document);
+          }
+        };
+    CollectionEntry entry = view.find(collection);
+    if (entry == null || database.isEmpty() || !hasPlainIds(entry)) {
+      forEach(collection, chosen);
       return;
     }
-    try (EntryCursor records = view.snapshot().scan(entry.recordTable(), KeyRange.ALL, false)) {
-      records.whileSkipping(context.operation()::checkForInterrupt);
-      while (records.next()) {
+    scan(
+        entry.idIndex().table(),
+        new KeyRange(KeyWriter.keyOf(Value.of(prefix)), KeyWriter.keyOf(Value.of(database + "/"))),
+        key -> chosen.accept(record(collection, Tables.recordId(key.value(), 0))));
+  }
+
+  /** A client may have created the collection with other options than the node does. */
+  private static boolean hasPlainIds(CollectionEntry entry) {
+    return !entry.isTimeSeries() && !entry.isClustered() && !entry.options().has(Collation.FIELD);
+  }
+
+  private void scan(int table, KeyRange range, Consumer<EntryCursor> action) {
+    try (EntryCursor rows = view.snapshot().scan(table, range, false)) {
+      rows.whileSkipping(context.operation()::checkForInterrupt);
+      while (rows.next()) {
         context.operation().checkForInterrupt();
-        action.accept(new Doc(records.value()));
+        action.accept(rows);
       }
     }
   }

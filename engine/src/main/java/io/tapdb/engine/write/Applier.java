@@ -38,12 +38,10 @@ final class Applier {
   private final ChangeRowWriter searchRows;
   private final MemoryApplier memory;
   private final UndoLog undo;
+  private final SystemWrites systemWrites = new SystemWrites();
 
   /** The session of the log entries applied last, while its rows are not up to date. */
   private SessionHead session;
-
-  /** The timestamp of the last write to {@code admin.system.*}; read by any thread. */
-  private volatile long lastSystemWrite;
 
   Applier(VersionStore store, CatalogHistory catalogs) {
     this.store = store;
@@ -62,8 +60,8 @@ final class Applier {
     return undo;
   }
 
-  long lastSystemWrite() {
-    return lastSystemWrite;
+  SystemWrites systemWrites() {
+    return systemWrites;
   }
 
   /** Puts the versions of one document write, whose record id has been assigned. */
@@ -91,7 +89,7 @@ final class Applier {
       LinkRows.noteExpired(store, write.collection(), write.recordId(), opTime);
     }
     if (write.collection().namespace().isAdminSystem()) {
-      lastSystemWrite = opTime.timestamp();
+      systemWrites.written(write.collection().namespace(), write.recordId(), opTime.timestamp());
     }
   }
 
@@ -217,8 +215,8 @@ final class Applier {
       CollectionEntry now = catalogs.newest().find(changed);
       if (old != null) {
         LinkRows.removeEnded(store, old, now, opTime);
-        if (old.namespace().isAdminSystem()) {
-          lastSystemWrite = opTime.timestamp();
+        if (old.namespace().isAdminSystem() || (now != null && now.namespace().isAdminSystem())) {
+          systemWrites.replaced(opTime.timestamp());
         }
       }
       memory.defined(old, now, command, opTime);

@@ -99,9 +99,8 @@ public final class CommitLane implements Writer {
     this.runner = new LaneRunner(this, store, queue, admission, handlers, planners, onFault);
   }
 
-  /** The timestamp of the last write to {@code admin.system.*}, which may not be visible yet. */
-  public long lastSystemWrite() {
-    return applier.lastSystemWrite();
+  public SystemWrites systemWrites() {
+    return applier.systemWrites();
   }
 
   public WriteAccounts accounts() {

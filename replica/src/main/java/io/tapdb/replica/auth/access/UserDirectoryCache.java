@@ -5,10 +5,12 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.Engine;
 import io.tapdb.engine.SystemCollections;
+import io.tapdb.engine.modify.StoredDocuments;
 import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.port.NodeLog;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Keeps the users and roles in memory, so that logins and checks never read the data and go on
@@ -16,7 +18,8 @@ import java.util.Map;
  *
  * <p>The engine notes each write to the system collections, whether a command, a direct write or
  * another member's entry made it. A rollback and an initial sync replace the engine. Either makes
- * the cache stale, and the next {@link #refresh} reads everything again.
+ * the cache stale, and the next {@link #refresh} reads the documents that were written, or all of a
+ * new engine.
  */
 public final class UserDirectoryCache {
   private static final int LOG_MALFORMED = 7310601;
@@ -33,7 +36,7 @@ public final class UserDirectoryCache {
   UserDirectoryCache(NodeData data, NodeLog log) {
     this.data = data;
     this.log = log;
-    load(0, Map.of());
+    load(stored -> new UserDirectory(stored, 0), Map.of());
   }
 
   /** Throws if the users and roles are damaged. A node must not take that for having none. */
@@ -59,14 +62,14 @@ public final class UserDirectoryCache {
     return source != last.source() || source.changedAfter(last.timestamp());
   }
 
-  /** Reads the users and roles again if they are stale; may wait for the disk. */
+  /** Follows the data if it is stale; may wait for the disk. */
   public void refresh() {
     if (isStale()) {
       reload(false);
     }
   }
 
-  /** Reads them again in any case, unless the data are closed. */
+  /** Reads all users and roles again in any case, unless the data are closed. */
   public void invalidate() {
     reload(true);
   }
@@ -74,17 +77,19 @@ public final class UserDirectoryCache {
   private synchronized void reload(boolean always) {
     if (always || isStale()) {
       UserDirectory before = current();
-      var unused = data.use(() -> load(before.generation() + 1, before.malformed()));
+      long next = before.generation() + 1;
+      Function<StoredDocuments, UserDirectory> reader =
+          stored -> always ? new UserDirectory(stored, next) : before.at(stored, next);
+      var unused = data.use(() -> load(reader, before.malformed()));
     }
   }
 
-  private void load(long generation, Map<String, String> reported) {
+  private void load(Function<StoredDocuments, UserDirectory> reader, Map<String, String> reported) {
     SystemCollections source = data.engine().system();
     Loaded now =
         source.read(
             Operation.UNSTOPPABLE,
-            stored ->
-                new Loaded(new UserDirectory(stored, generation), source, stored.timestamp()));
+            stored -> new Loaded(reader.apply(stored), source, stored.timestamp()));
     if (!now.directory().isEmpty()) {
       hadAccounts = true;
     }

@@ -104,29 +104,30 @@ public final class RoleEdits {
    * Takes a role from all who have it, and then drops it. If the edit becomes full before, the role
    * stays for the next one, so nobody is ever left with a role that does not exist.
    *
+   * @param directory a recent one, which knows who has the role
    * @return how many roles it has dropped
    */
-  public int drop(QualifiedName name) {
+  public int drop(QualifiedName name, UserDirectory directory) {
     stored(name);
-    return drop(Set.of(name.id()));
+    return drop(Set.of(name.id()), directory);
   }
 
   /** The same for all roles of a database. */
-  public int dropAll(String database) {
-    return drop(new LinkedHashSet<>(UserEdits.idsIn(edit.stored(), Role.STORED, database)));
+  public int dropAll(String database, UserDirectory directory) {
+    return drop(
+        new LinkedHashSet<>(UserEdits.idsIn(edit.stored(), Role.STORED, database)), directory);
   }
 
-  private int drop(Set<String> ids) {
-    edit.stored().forEach(User.STORED, user -> strip(User.STORED, user, ids));
-    edit.stored()
-        .forEach(
-            Role.STORED,
-            role -> {
-              Value id = role.get("_id");
-              if (id.isString() && !ids.contains(id.string())) {
-                strip(Role.STORED, role, ids);
-              }
-            });
+  private int drop(Set<String> ids, UserDirectory directory) {
+    directory.forEachHolder(
+        ids,
+        edit.stored(),
+        (collection, holder) -> {
+          Value id = holder.get("_id");
+          if (id.isString() && !(collection.equals(Role.STORED) && ids.contains(id.string()))) {
+            strip(collection, holder, ids);
+          }
+        });
     int dropped = 0;
     for (String id : ids) {
       if (edit.isFull()) {

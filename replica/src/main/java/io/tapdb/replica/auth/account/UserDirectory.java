@@ -4,7 +4,6 @@ package io.tapdb.replica.auth.account;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.tapdb.document.Namespace;
-import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.modify.StoredDocuments;
@@ -14,11 +13,11 @@ import io.tapdb.replica.identity.Identity;
 import io.tapdb.replica.identity.QualifiedName;
 import io.tapdb.replica.identity.SignOn;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** All users and roles at one moment, in memory. Thread-safe; what it shows never changes. */
 public final class UserDirectory {
@@ -28,13 +27,26 @@ public final class UserDirectory {
   /** The id of every user whose roles come from a token; a stored user has a UUID, or none. */
   private static final Value BY_GROUPS = Value.of("groups");
 
+  /** What the texts begin with by which users and roles are looked up. */
+  private static final String ID = "i";
+
+  private static final String NAME = "n";
+  private static final String SUBJECT = "s";
+  private static final String HOLDS = "h";
+
+  /** More databases than a message has room for. */
+  private static final int MAX_NAMESAKES = 200;
+
+  private static final Parsed.Kind<User> USERS =
+      new Parsed.Kind<>(User.STORED, User::parse, UserDirectory::textsOf);
+  private static final Parsed.Kind<Role> ROLES =
+      new Parsed.Kind<>(Role.STORED, Role::parse, role -> textsOf(role.name(), role.roles()));
+
   private final long generation;
+  private final StoredDocuments.Moment moment;
   private final boolean hasSchema;
-  private final Map<QualifiedName, User> users = new HashMap<>();
-  private final Map<QualifiedName, Role> roles = new HashMap<>();
-  private final Map<String, List<String>> databasesByName = new HashMap<>();
-  private final Map<String, QualifiedName> bySubject = new HashMap<>();
-  private final Map<String, String> malformed = new TreeMap<>();
+  private final Parsed<User> users;
+  private final Parsed<Role> roles;
 
   /** By the roles that users name. Each has a copy of the privileges of all that those inherit. */
   private final Cache<List<QualifiedName>, Inheritance> inherited =
@@ -52,46 +64,62 @@ public final class UserDirectory {
    * @param generation differs from that of every earlier directory of the node
    */
   public UserDirectory(StoredDocuments stored, long generation) {
+    this(stored, generation, Parsed.of(USERS, stored), Parsed.of(ROLES, stored));
+  }
+
+  private UserDirectory(
+      StoredDocuments stored, long generation, Parsed<User> users, Parsed<Role> roles) {
     this.generation = generation;
-    List<Doc> first = new ArrayList<>();
-    stored.forEach(
-        User.STORED,
-        document -> {
-          if (first.isEmpty()) {
-            first.add(document);
-          }
-          read(User.STORED, document, () -> add(User.parse(document)));
-        });
-    stored.forEach(Role.STORED, document -> read(Role.STORED, document, () -> add(document)));
+    this.moment = stored.moment();
+    this.users = users;
+    this.roles = roles;
     byte[] shared = AuthSchema.secret(stored);
     this.hasSchema = shared != null;
     // users that were inserted directly came without a secret; their keys are as hard to guess
-    this.secret =
-        shared != null ? shared : (first.isEmpty() ? Doc.EMPTY : first.getFirst()).toByteArray();
+    this.secret = shared != null ? shared : users.first(stored).toByteArray();
   }
 
-  private void read(Namespace collection, Doc document, Runnable parse) {
-    try {
-      parse.run();
-    } catch (TapdbException refused) {
-      malformed.put(collection + " " + document.get("_id"), refused.getMessage());
-    }
+  /** The directory of another moment. It reads only what has changed, if the engine knows that. */
+  public UserDirectory at(StoredDocuments stored, long next) {
+    return stored
+        .changesSince(moment)
+        .map(
+            changes ->
+                new UserDirectory(
+                    stored, next, users.after(changes, stored), roles.after(changes, stored)))
+        .orElseGet(() -> new UserDirectory(stored, next));
   }
 
-  private void add(User user) {
+  private static List<String> textsOf(User user) {
     QualifiedName name = user.name();
-    users.put(name, user);
-    databasesByName.computeIfAbsent(name.name(), first -> new ArrayList<>(1)).add(name.database());
+    List<String> texts = textsOf(name, user.roles());
+    texts.add(NAME + name.name());
     String subject =
         name.database().equals(AccountFields.EXTERNAL) ? Subjects.of(name.name()) : null;
     if (subject != null) {
-      bySubject.putIfAbsent(subject, name);
+      texts.add(SUBJECT + subject);
     }
+    return texts;
   }
 
-  private void add(Doc stored) {
-    Role role = Role.parse(stored);
-    roles.put(role.name(), role);
+  private static List<String> textsOf(QualifiedName name, List<QualifiedName> held) {
+    List<String> texts = new ArrayList<>(List.of(ID + name.id()));
+    held.stream()
+        .filter(role -> !BuiltinRoles.has(role))
+        .forEach(role -> texts.add(HOLDS + role.id()));
+    return texts;
+  }
+
+  /**
+   * Passes on the stored users and roles that may have been granted one of the roles with these
+   * ids, each with its collection.
+   */
+  void forEachHolder(Set<String> ids, StoredDocuments stored, BiConsumer<Namespace, Doc> action) {
+    UserDirectory now = at(stored, generation);
+    for (Parsed<?> all : List.of(now.users, now.roles)) {
+      all.candidates(ids.stream().map(id -> HOLDS + id), stored)
+          .forEach(document -> action.accept(all.kind().collection(), document));
+    }
   }
 
   public long generation() {
@@ -100,7 +128,7 @@ public final class UserDirectory {
 
   /** Whether there is no user and no role, not even a malformed one. */
   public boolean isEmpty() {
-    return users.isEmpty() && roles.isEmpty() && malformed.isEmpty();
+    return users.isEmpty() && roles.isEmpty();
   }
 
   /** Whether it is empty, and not because all users and roles were dropped. */
@@ -110,22 +138,29 @@ public final class UserDirectory {
 
   /** The documents that were left out, each with what is wrong with it. */
   public Map<String, String> malformed() {
-    return Collections.unmodifiableMap(malformed);
+    Map<String, String> errors = new TreeMap<>();
+    for (Parsed<?> all : List.of(users, roles)) {
+      all.malformed().values().forEach(each -> errors.put(each.document(), each.error()));
+    }
+    return errors;
   }
 
   /** The user of that name, or null. */
   public User user(QualifiedName name) {
-    return users.get(name);
+    User found = users.byText().last(ID + name.id());
+    // a name that a client has sent may have a dot in its database
+    return found != null && found.name().equals(name) ? found : null;
   }
 
   /** The role of that name if it is not built in, or null. */
   public Role role(QualifiedName name) {
-    return roles.get(name);
+    Role found = roles.byText().last(ID + name.id());
+    return found != null && found.name().equals(name) ? found : null;
   }
 
   /** The user of that name with what its roles bring, or null. */
   public Account account(QualifiedName name) {
-    User user = users.get(name);
+    User user = user(name);
     return user == null ? null : resolve(user);
   }
 
@@ -145,15 +180,19 @@ public final class UserDirectory {
     List<QualifiedName> existing =
         groups.stream()
             .map(group -> new QualifiedName(group, AccountFields.ADMIN))
-            .filter(roles::containsKey)
+            .filter(each -> role(each) != null)
             .toList();
     return resolve(new User(name, BY_GROUPS, Map.of(), existing, Restrictions.NONE));
   }
 
   /** The same for the user of a certificate, by its {@link Subjects subject}. */
   public Account accountOfSubject(String subject) {
-    QualifiedName name = bySubject.get(subject);
-    return name == null ? null : account(name);
+    return users
+        .byText()
+        .all(SUBJECT + subject)
+        .findFirst()
+        .map(user -> account(user.name()))
+        .orElse(null);
   }
 
   /** Even the largest is kept, or each of its connections would have a copy. */
@@ -163,16 +202,21 @@ public final class UserDirectory {
   }
 
   private Account resolve(User user) {
-    Inheritance all = inherited.get(user.roles(), named -> Inheritance.of(named, roles::get));
+    Inheritance all = inherited.get(user.roles(), named -> Inheritance.of(named, this::role));
     return new Account(
         user,
         Identity.user(user.name(), user.userId(), all.roles(), all.grants(), generation),
         all.restrictionsWith(user.restrictions()));
   }
 
-  /** The databases that have a user of that name. */
+  /** The first databases that have a user of that name. */
   public List<String> databasesOf(String user) {
-    return Collections.unmodifiableList(databasesByName.getOrDefault(user, List.of()));
+    return users
+        .byText()
+        .all(NAME + user)
+        .limit(MAX_NAMESAKES)
+        .map(each -> each.name().database())
+        .toList();
   }
 
   /**
@@ -183,7 +227,7 @@ public final class UserDirectory {
    */
   public Credential credential(QualifiedName name, Scram scram, int iterations) {
     Credential madeUp = Credential.madeUp(scram, secret, name.id(), iterations);
-    User user = users.get(name);
+    User user = user(name);
     return user == null ? madeUp : user.credentials().getOrDefault(scram, madeUp);
   }
 }

@@ -168,14 +168,7 @@ public final class UserEdits {
   /** The {@code _id} of each user or role of a database, or of all if its name is empty. */
   static List<String> idsIn(StoredDocuments stored, Namespace collection, String database) {
     List<String> ids = new ArrayList<>();
-    stored.forEach(
-        collection,
-        document -> {
-          Value id = document.get("_id");
-          if (id.isString() && (database.isEmpty() || id.string().startsWith(database + "."))) {
-            ids.add(id.string());
-          }
-        });
+    stored.forEachOf(collection, database, document -> ids.add(document.get("_id").string()));
     return ids;
   }
 

@@ -4,11 +4,19 @@ package io.tapdb.replica.auth.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.commands.TestNode;
+import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.replica.auth.account.Account;
+import io.tapdb.replica.auth.account.Role;
+import io.tapdb.replica.auth.account.UserDirectory;
 import io.tapdb.replica.auth.scram.Credential;
 import io.tapdb.replica.auth.scram.Scram;
 import io.tapdb.replica.identity.Identity;
+import io.tapdb.replica.identity.QualifiedName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +81,80 @@ class UserDirectoryCacheTest {
     admin.ok("admin", "{delete: 'system.users', deletes: [{q: {user: 'u0'}, limit: 1}]}");
     node.threads().advance(100);
     assertThat(copy.who()).isEqualTo("nobody");
+  }
+
+  @Test
+  void followingTheChangesGivesTheSameAsReadingEverything() {
+    Random random = new Random(7);
+    UserDirectoryCache cache = node.node().access().directory();
+    for (int step = 0; step < 300; step++) {
+      for (int writes = 1 + random.nextInt(3); writes > 0; writes--) {
+        admin.run("admin", anyDirectWrite(random));
+      }
+      cache.refresh();
+
+      UserDirectory read =
+          node.engine().system().read(Operation.UNSTOPPABLE, all -> new UserDirectory(all, 0));
+      assertThat(shown(cache.current())).as("step %d", step).isEqualTo(shown(read));
+    }
+  }
+
+  private static String anyDirectWrite(Random random) {
+    String kind = random.nextBoolean() ? "user" : "role";
+    String database = "d" + random.nextInt(2);
+    String name = "n" + random.nextInt(3);
+    String roles = random.nextInt(5) == 0 ? "[1]" : "['n" + random.nextInt(3) + "']";
+    String id = "{_id: '" + database + "." + name + "'}";
+    String fields = kind + ": '" + name + "', db: '" + database + "', roles: " + roles;
+    String collection = "'system." + kind + "s'";
+    return random.nextInt(3) == 0
+        ? "{delete: " + collection + ", deletes: [{q: " + id + ", limit: 1}]}"
+        : ("{update: " + collection + ", updates: [{q: " + id + ", upsert: true,")
+            + (" u: {" + fields + ", privileges: [], credentials: {}}}]}");
+  }
+
+  private static List<Object> shown(UserDirectory directory) {
+    List<Object> all = new ArrayList<>(List.of(directory.malformed()));
+    for (int i = 0; i < 6; i++) {
+      QualifiedName name = new QualifiedName("n" + i % 3, "d" + i / 3);
+      Account account = directory.account(name);
+      Role role = directory.role(name);
+      all.add(account == null ? "no user" : account.identity().roles());
+      all.add(role == null ? "no role" : role.roles());
+      all.add(directory.databasesOf(name.name()));
+    }
+    return all;
+  }
+
+  @Test
+  void moreChangesThanTheEngineRemembersAreReadToo() {
+    copies(4200);
+
+    TestClient.of(node, "u0").ok("shop", "{find: 'c'}");
+  }
+
+  @Test
+  void aDroppedRoleIsTakenFromHoldersThatWereNotReadYetOrAreMalformed() {
+    admin.ok(
+        "admin",
+        """
+        {insert: 'system.users', documents: [
+          {_id: 'shop.x', user: 'x', db: 'shop', roles: ['r'], credentials: {}},
+          {_id: 'shop.y', user: 'y', db: 'shop', roles: ['r'], credentials: {'SCRAM-SHA-1': {salt: 1}}}]}""");
+
+    admin.ok("shop", "{dropRole: 'r'}");
+
+    assertThat(count("admin", "system.users", "{roles: []}")).isEqualTo(3);
+  }
+
+  @Test
+  void theUsersOfADatabaseAreNotThoseOfOneWithASimilarName() {
+    for (String database : List.of("sho", "shop-", "shop0", "shops")) {
+      admin.ok(database, "{createRole: 'r', privileges: [], roles: []}");
+    }
+
+    assertThat(admin.ok("shop", "{dropAllRolesFromDatabase: 1}").get("n").int32()).isOne();
+    assertThat(count("admin", "system.roles", "{}")).isEqualTo(4);
   }
 
   @Test
