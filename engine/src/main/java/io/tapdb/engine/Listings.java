@@ -25,6 +25,7 @@ import io.tapdb.engine.request.ReadAt;
 import io.tapdb.engine.searchindex.SearchIndexes;
 import io.tapdb.engine.store.CollectionTotals;
 import io.tapdb.engine.store.DamagedDataException;
+import io.tapdb.engine.store.Snapshot;
 import io.tapdb.oplog.DiskFullException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -83,6 +84,12 @@ public final class Listings {
     Set<String> names = new TreeSet<>();
     catalogs().forEach(catalog -> names.addAll(catalog.databases(Listings::isShown)));
     return names;
+  }
+
+  /** Whether a database is among those. */
+  public boolean has(String database) {
+    return collections(database).findAny().isPresent()
+        || catalogs().stream().anyMatch(catalog -> !catalog.viewsIn(database).isEmpty());
   }
 
   /**
@@ -259,16 +266,23 @@ public final class Listings {
   /** The size of the collection, or null if there is none. */
   public Size sizeOf(Namespace namespace) {
     CollectionEntry collection = find(namespace);
-    return collection == null ? null : sizeOf(collection);
+    if (collection == null) {
+      return null;
+    }
+    try (ReadView readView = set(namespace).readView()) {
+      return sizeOf(collection, readView.snapshot());
+    }
   }
 
-  private Size sizeOf(CollectionEntry collection) {
+  private Size sizeOf(CollectionEntry collection, Snapshot snapshot) {
     DataSet set = set(collection.namespace());
     CollectionTotals totals = set.store().published(collection.recordTable());
-    CollectionTotals flushed;
-    try (ReadView readView = set.readView()) {
-      flushed = readView.snapshot().flushedTotals(collection.recordTable());
-    }
+    // among many collections, most have not changed since the last flush
+    boolean isFlushed =
+        !collection.isInMemory()
+            && Long.compareUnsigned(totals.changed(), snapshot.flushedTimestamp()) <= 0;
+    CollectionTotals flushed =
+        isFlushed ? totals : snapshot.flushedTotals(collection.recordTable());
     long newBytes = totals.bytes() - flushed.bytes();
     long newKeyBytes = (totals.records() - flushed.records()) * KEY_BYTES;
     Map<String, Long> indexes = new LinkedHashMap<>();
@@ -295,6 +309,9 @@ public final class Listings {
 
   /** The size of a table: in the stable store, and in the log for what has not been flushed. */
   private static long stored(CollectionTotals totals, DataSet set, int table, long newBytes) {
+    if (totals.records() == 0 && totals.lastRecordId() == 0) {
+      return 0;
+    }
     long bytes = set.store().usage().sizeOf(List.of(table)) + Math.max(0, newBytes);
     return totals.records() == 0 ? bytes : Math.max(bytes, MIN_BYTES);
   }
@@ -335,9 +352,13 @@ public final class Listings {
   /** The size of the database. */
   public DatabaseSize sizeOf(String database, Operation operation) {
     DatabaseSize all = DatabaseSize.NONE;
-    for (CollectionEntry each : collections(database).toList()) {
-      operation.checkForInterrupt();
-      all = all.plus(sizeOf(each));
+    for (DataSet set : List.of(replicated, local)) {
+      try (ReadView readView = set.readView()) {
+        for (CollectionEntry each : readView.catalog().inDatabase(database)) {
+          operation.checkForInterrupt();
+          all = isShown(each.namespace()) ? all.plus(sizeOf(each, readView.snapshot())) : all;
+        }
+      }
     }
     return all;
   }

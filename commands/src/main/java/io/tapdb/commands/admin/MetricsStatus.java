@@ -10,7 +10,6 @@ import io.tapdb.replica.data.NodeData;
 import io.tapdb.replica.member.Membership;
 import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OpCounters;
-import io.tapdb.replica.node.OpenCursor;
 import io.tapdb.replica.node.RequestHooks;
 
 /** The section {@code metrics} of {@code serverStatus}. */
@@ -76,16 +75,10 @@ public record MetricsStatus(
   }
 
   private void cursors(DocWriter into) {
-    long immortal = 0;
-    long pinned = 0;
-    for (OpenCursor each : cursors.all()) {
-      immortal += each.keeping().immortal() ? 1 : 0;
-      pinned += each.isInUse() ? 1 : 0;
-    }
     into.put("timedOut", cursors.timedOut())
         .open("open")
-        .put("noTimeout", immortal)
-        .put("pinned", pinned)
+        .put("noTimeout", cursors.immortal())
+        .put("pinned", cursors.pinned())
         .put("total", (long) cursors.size())
         .close();
   }

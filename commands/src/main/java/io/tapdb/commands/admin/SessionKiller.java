@@ -8,6 +8,7 @@ import io.tapdb.replica.node.Cursors;
 import io.tapdb.replica.node.OperationRegistry;
 import io.tapdb.replica.port.RunningOperation;
 import io.tapdb.replica.session.OpenTransactions;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Stops the operations and cursors of sessions. */
@@ -25,6 +26,18 @@ public record SessionKiller(
    * @param asking the request that asks for it, which is not stopped
    */
   void kill(Predicate<SessionId> sessions, RunningOperation asking) {
+    stop(sessions, asking);
+    cursors.sessions().stream().filter(sessions).forEach(cursors::killOf);
+    transactions.endOf(sessions);
+  }
+
+  /** The same without a search among all sessions. */
+  void killEach(Set<SessionId> sessions, RunningOperation asking) {
+    stop(sessions::contains, asking);
+    sessions.forEach(this::end);
+  }
+
+  private void stop(Predicate<SessionId> sessions, RunningOperation asking) {
     for (RunningOperation each : operations.all()) {
       SessionId session = each == asking ? null : each.session();
       if (session != null && sessions.test(session)) {
@@ -32,7 +45,5 @@ public record SessionKiller(
       }
     }
     data.use(() -> data.engine().failKilledWrites());
-    cursors.sessions().stream().filter(sessions).forEach(cursors::killOf);
-    transactions.endOf(sessions);
   }
 }

@@ -59,10 +59,13 @@ public final class SessionListCommand extends Command {
         "killSessions",
         "stops operations and cursors of sessions; of all of the user if none is named",
         Action.KILL_ANY_SESSION,
-        (invocation, sessions) ->
-            end.kill(
-                sessions.isEmpty() ? SessionOwners.of(invocation.identity()) : sessions::contains,
-                invocation.operation()));
+        (invocation, sessions) -> {
+          if (sessions.isEmpty()) {
+            end.kill(SessionOwners.of(invocation.identity()), invocation.operation());
+          } else {
+            end.killEach(sessions, invocation.operation());
+          }
+        });
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -39,10 +38,8 @@ record Scope(String database, String collection) {
 
   /** Its collections in a catalog, by name. */
   List<CollectionEntry> in(Catalog catalog) {
-    return catalog.all().stream()
-        .filter(each -> has(each.namespace()))
-        .sorted(Comparator.comparing(each -> each.namespace().toString()))
-        .toList();
+    return (database == null ? catalog.all() : catalog.inDatabase(database))
+        .stream().filter(each -> has(each.namespace())).toList();
   }
 
   DocWriter write(DocWriter into) {

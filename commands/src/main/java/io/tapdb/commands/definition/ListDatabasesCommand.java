@@ -10,6 +10,7 @@ import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.engine.Listings;
 import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.replica.data.NodeData;
@@ -52,9 +53,7 @@ public final class ListDatabasesCommand extends Command {
     DocWriter reply = new DocWriter().openArray("databases");
     MemoryClaim claim = new MemoryClaim(operation);
     long total = 0;
-    Set<String> names = new TreeSet<>(data.engine().listings().databases());
-    names.addAll(Catalog.NODE_DATABASES);
-    for (String name : names) {
+    for (String name : candidates(condition.get("name"))) {
       operation.checkForInterrupt();
       if ((ownOnly && !invocation.identity().hasAnyRightIn(name))
           || (nameDecides && !filter.test(show(name, null)))) {
@@ -72,6 +71,18 @@ public final class ListDatabasesCommand extends Command {
     reply.close();
     invocation.reply(
         nameOnly ? reply : reply.put("totalSize", total).put("totalSizeMb", total >> 20));
+  }
+
+  /** The databases in the order of their names; only that one if the filter asks for a name. */
+  private Set<String> candidates(Value asked) {
+    Set<String> names = new TreeSet<>(Catalog.NODE_DATABASES);
+    Listings listings = data.engine().listings();
+    if (!asked.isString()) {
+      names.addAll(listings.databases());
+    } else if (!asked.string().contains(".") && listings.has(asked.string())) {
+      names.add(asked.string());
+    }
+    return names;
   }
 
   private Doc show(String name, Listings.DatabaseSize size) {

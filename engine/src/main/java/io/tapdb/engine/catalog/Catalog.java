@@ -124,7 +124,12 @@ public final class Catalog {
 
   /** The collection of that name, or null. */
   public CollectionEntry find(Namespace namespace) {
-    return collections.byName().get(namespace.toString());
+    return named(namespace.toString());
+  }
+
+  /** The same for any text. */
+  public CollectionEntry named(String name) {
+    return collections.byName().get(name);
   }
 
   /** The time series collection behind {@code system.buckets.NAME}; null for any other name. */
@@ -141,6 +146,20 @@ public final class Catalog {
   /** All collections, in order of their names. There may be very many: see {@link #having}. */
   public Collection<CollectionEntry> all() {
     return collections.byName().values();
+  }
+
+  public CatalogCounts counts() {
+    return collections.counts();
+  }
+
+  /** The number of views that users have. */
+  public int viewsOfUsers() {
+    return views.ofUsers();
+  }
+
+  /** The collections whose names follow that one, in their order. */
+  public Collection<CollectionEntry> after(String name) {
+    return collections.byName().tailMap(name, false).values();
   }
 
   /** The collections in order of their UUIDs, which no rename changes, from that one on. */

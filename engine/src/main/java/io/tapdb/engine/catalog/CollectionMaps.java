@@ -16,9 +16,10 @@ import org.pcollections.TreePMap;
 record CollectionMaps(
     PSortedMap<UUID, CollectionEntry> byUuid,
     PSortedMap<String, CollectionEntry> byName,
-    PSortedMap<String, CollectionEntry> byTrait) {
+    PSortedMap<String, CollectionEntry> byTrait,
+    CatalogCounts counts) {
   static final CollectionMaps EMPTY =
-      new CollectionMaps(TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+      new CollectionMaps(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), CatalogCounts.NONE);
 
   private static final List<Trait> TRAITS = List.of(Trait.values());
 
@@ -37,7 +38,10 @@ record CollectionMaps(
       }
     }
     return new CollectionMaps(
-        byUuid.plus(collection.uuid(), collection), byName.plus(name, collection), traits);
+        byUuid.plus(collection.uuid(), collection),
+        byName.plus(name, collection),
+        traits,
+        counts.plus(collection, 1));
   }
 
   CollectionMaps minus(CollectionEntry collection) {
@@ -48,6 +52,7 @@ record CollectionMaps(
         traits = traits.minus(trait.name() + "." + name);
       }
     }
-    return new CollectionMaps(byUuid.minus(collection.uuid()), byName.minus(name), traits);
+    return new CollectionMaps(
+        byUuid.minus(collection.uuid()), byName.minus(name), traits, counts.plus(collection, -1));
   }
 }

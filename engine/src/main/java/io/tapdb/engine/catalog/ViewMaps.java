@@ -10,9 +10,11 @@ import org.pcollections.TreePMap;
  * The views of a catalog, in persistent maps like {@link CollectionMaps}.
  *
  * @param byRead a view is here once for each collection or view that it reads
+ * @param ofUsers how many are not the node's own
  */
-record ViewMaps(PSortedMap<String, ViewEntry> byName, PSortedMap<String, ViewEntry> byRead) {
-  static final ViewMaps EMPTY = new ViewMaps(TreePMap.empty(), TreePMap.empty());
+record ViewMaps(
+    PSortedMap<String, ViewEntry> byName, PSortedMap<String, ViewEntry> byRead, int ofUsers) {
+  static final ViewMaps EMPTY = new ViewMaps(TreePMap.empty(), TreePMap.empty(), 0);
 
   Collection<ViewEntry> reading(Namespace read) {
     return byRead.subMap(read + "\0", read + "\1").values();
@@ -24,7 +26,8 @@ record ViewMaps(PSortedMap<String, ViewEntry> byName, PSortedMap<String, ViewEnt
     for (String name : ViewReads.of(view).names()) {
       reads = reads.plus(key(name, view), view);
     }
-    return new ViewMaps(byName.plus(view.namespace().toString(), view), reads);
+    return new ViewMaps(
+        byName.plus(view.namespace().toString(), view), reads, ofUsers + count(view));
   }
 
   ViewMaps minus(ViewEntry view) {
@@ -32,7 +35,11 @@ record ViewMaps(PSortedMap<String, ViewEntry> byName, PSortedMap<String, ViewEnt
     for (String name : ViewReads.of(view).names()) {
       reads = reads.minus(key(name, view));
     }
-    return new ViewMaps(byName.minus(view.namespace().toString()), reads);
+    return new ViewMaps(byName.minus(view.namespace().toString()), reads, ofUsers - count(view));
+  }
+
+  private static int count(ViewEntry view) {
+    return CatalogCounts.isOfUsers(view.namespace()) ? 1 : 0;
   }
 
   private static String key(String read, ViewEntry view) {

@@ -12,6 +12,7 @@ import io.tapdb.replica.port.NodeClock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,10 @@ public final class Cursors {
 
   private final Map<Long, OpenCursor> open = new ConcurrentHashMap<>();
   private final LongAdder timedOut = new LongAdder();
+  private final LongAdder immortal = new LongAdder();
+
+  /** Those that a request has checked out, and will give back or finish. */
+  private final Set<Long> pinned = ConcurrentHashMap.newKeySet();
 
   /** The last ids that {@link #killForMemory} was called with. */
   private final BlockingQueue<Long> killedForMemory = new ArrayBlockingQueue<>(1024);
@@ -67,6 +72,8 @@ public final class Cursors {
       OpenCursor added =
           new OpenCursor(id, namespace, cursor, keeping, opener, memory.open(), clock.millis());
       if (open.putIfAbsent(id, added) == null) {
+        immortal.add(keeping.immortal() ? 1 : 0);
+        pinned.add(id);
         holdings.add(opener, id);
         if (added.isKilled()) {
           // by closeAll, before it was entered
@@ -138,7 +145,10 @@ public final class Cursors {
               + found.namespace());
     }
     return switch (found.checkOut()) {
-      case YES -> found;
+      case YES -> {
+        pinned.add(id);
+        yield found;
+      }
       case IN_USE ->
           throw new TapdbException(
               ErrorCode.CURSOR_IN_USE, "cursor id " + id + " is already in use");
@@ -175,6 +185,7 @@ public final class Cursors {
   }
 
   private void giveBack(OpenCursor cursor) {
+    pinned.remove(cursor.id());
     if (cursor.checkIn(clock.millis())) {
       cursor.cursor().close();
     }
@@ -188,7 +199,9 @@ public final class Cursors {
 
   private void remove(OpenCursor cursor) {
     holdings.remove(cursor.opener(), cursor.id());
+    pinned.remove(cursor.id());
     if (open.remove(cursor.id()) != null) {
+      immortal.add(cursor.keeping().immortal() ? -1 : 0);
       cursor.release();
     }
   }
@@ -258,6 +271,16 @@ public final class Cursors {
 
   public int size() {
     return open.size();
+  }
+
+  /** How many never time out. */
+  public long immortal() {
+    return immortal.sum();
+  }
+
+  /** How many are in use by a request. */
+  public long pinned() {
+    return pinned.size();
   }
 
   /** The memory that all open cursors use. */

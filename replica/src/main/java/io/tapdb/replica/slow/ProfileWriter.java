@@ -97,8 +97,7 @@ final class ProfileWriter {
     if (profiles.level(database) != Profiles.OFF) {
       profiles.forget(database);
     }
-    if (profiles.level(database) == Profiles.OFF
-        || !data.engine().listings().databases().contains(database)) {
+    if (profiles.level(database) == Profiles.OFF || !data.engine().listings().has(database)) {
       done.run();
       return;
     }
