@@ -10,6 +10,7 @@ import io.tapdb.document.ErrorCode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.links.report.ReportScope;
 import io.tapdb.links.report.Reports;
 import io.tapdb.replica.identity.Action;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class ReplicationReportCommand extends Command {
           .runsOn(RunsOn.READABLE_MEMBER)
           .build();
 
-  private static final Set<String> FIELDS = Set.of("dot", "self");
+  private static final Set<String> FIELDS = Set.of("dot", "self", "linkedOnly", "after", "limit");
 
   private final Reports reports;
 
@@ -39,12 +40,13 @@ final class ReplicationReportCommand extends Command {
   public void run(Invocation invocation) {
     Arguments arguments = Arguments.strict(invocation.command(), FIELDS);
     Namespace only = LinkChoice.collection(arguments);
+    ReportScope scope = scope(arguments, only);
     if (arguments.flag("self", false)) {
-      invocation.reply(reports.ofMember(only));
+      invocation.reply(reports.ofMember(scope));
       return;
     }
     reports.ofSet(
-        only,
+        scope,
         arguments.flag("dot", false),
         report -> {
           if (only != null && report.get("collections").doc().isEmpty()) {
@@ -55,5 +57,23 @@ final class ReplicationReportCommand extends Command {
             invocation.reply(new DocWriter(report.length() + 256).copyAll(report));
           }
         });
+  }
+
+  private static ReportScope scope(Arguments arguments, Namespace only) {
+    ReportScope scope =
+        new ReportScope(
+            only,
+            arguments.flag("linkedOnly", false),
+            arguments.string("after", ""),
+            arguments.count("limit", ReportScope.NO_LIMIT));
+    if (scope.limit() < 1) {
+      throw new TapdbException(ErrorCode.BAD_VALUE, "limit must be at least 1");
+    }
+    if (only != null && !scope.equals(scope.whole())) {
+      throw new TapdbException(
+          ErrorCode.INVALID_OPTIONS,
+          "linkedOnly, after and limit are for the report on all collections");
+    }
+    return scope;
   }
 }

@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.catalog.Catalog;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.link.CollectionLink;
@@ -28,8 +29,12 @@ import io.tapdb.replica.port.ProcessFacts;
 import io.tapdb.replica.port.RollbackFiles;
 import io.tapdb.replica.port.SetView;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,46 +81,58 @@ public final class MemberReport {
   }
 
   /**
-   * The report. The data must be open.
-   *
-   * @param only the collection that it is about; null for all
+   * The report. It has all collections in {@code local}, whichever page is asked for. The data must
+   * be open.
    */
-  DocWriter of(Namespace only) {
+  DocWriter of(ReportScope scope) {
     SetView view = member.view();
     String host = view.self().map(self -> self.host().toString()).orElse(process.hostAndPort());
+    Namespace only = scope.only();
     Predicate<String> isWanted = name -> only == null || only.toString().equals(name);
     List<LinkStatus> statuses = links.statuses();
+    List<Doc> linkRows = linkRows(statuses, isWanted, host);
+    feeds.holds().refresh();
+    List<Doc> readers = new ArrayList<>(readers(statuses));
+    readers.removeIf(row -> !isWanted.test(row.get("ns").string()));
+    Map<String, Long> lost = new TreeMap<>(rollbackFiles.lostDocuments());
+    lost.keySet().removeIf(isWanted.negate());
+
     DocWriter report =
         new DocWriter(4096)
             .put("host", host)
             .put("writable", view.isWritable() || !member.isInSet())
             .put("term", view.term())
-            .openArray("collections");
-    collections(false, only, report);
-    collections(true, only, report);
-    report.close().openArray("links");
+            .putDocs("links", linkRows)
+            .openArray("lost");
+    lost.forEach((name, count) -> report.addOpen().put("ns", name).put("documents", count).close());
+    report.close().openArray("collections");
+    List<Doc> local = new ArrayList<>();
+    try (ReadView own = view(true)) {
+      listed(scope.whole(), Collections.emptyNavigableSet(), own.catalog())
+          .forEachRemaining(each -> local.add(row(each, own, only != null)));
+    }
+    Value next = page(scope, linkRows, readers, bytesOf(local), report);
+    local.forEach(report::add);
+    return report.close().putDocs("readers", readers).put(ReportScope.NEXT, next);
+  }
+
+  private List<Doc> linkRows(List<LinkStatus> statuses, Predicate<String> isWanted, String host) {
+    List<Doc> rows = new ArrayList<>();
     for (LinkStatus status : statuses) {
       if (isWanted.test(status.label().target())) {
-        status.write(report.addOpen().put("member", host), clock.millis());
-        status.writeSkipped(report);
-        report.put(FOLLOWS, follows(status));
-        report.put("obsolete", status.definition().isObsolete() ? Value.TRUE : Value.MISSING);
-        report.close();
+        DocWriter row = new DocWriter().put("member", host);
+        status.write(row, clock.millis());
+        status.writeSkipped(row);
+        row.put(FOLLOWS, follows(status));
+        row.put("obsolete", status.definition().isObsolete() ? Value.TRUE : Value.MISSING);
+        rows.add(row.build());
       }
     }
     moreLinks.stream()
-        .flatMap(rows -> rows.get().stream())
+        .flatMap(more -> more.get().stream())
         .filter(row -> isWanted.test(row.get("target").string()))
-        .forEach(row -> report.addOpen().put("member", host).copyAll(row).close());
-    report.close().openArray("readers");
-    readers(statuses).stream()
-        .filter(row -> isWanted.test(row.get("ns").string()))
-        .forEach(report::add);
-    report.close().openArray("lost");
-    Map<String, Long> lost = new TreeMap<>(rollbackFiles.lostDocuments());
-    lost.keySet().removeIf(isWanted.negate());
-    lost.forEach((name, count) -> report.addOpen().put("ns", name).put("documents", count).close());
-    return report.close();
+        .forEach(row -> rows.add(new DocWriter().put("member", host).copyAll(row).build()));
+    return rows;
   }
 
   private Value follows(LinkStatus link) {
@@ -134,21 +151,67 @@ public final class MemberReport {
     return data.engine().links().readView(new LinkId("", isLocal), ReadAt.NEWEST);
   }
 
-  private void collections(boolean isLocal, Namespace only, DocWriter into) {
-    try (ReadView view = view(isLocal)) {
-      Stream<CollectionEntry> shown =
-          only == null
-              ? view.catalog().all().stream().filter(each -> isOfUsers(each.namespace()))
-              : Stream.ofNullable(view.catalog().find(only));
-      shown.forEach(
-          each -> {
-            collection(each, view, into.addOpen());
-            into.put(
-                    "options",
-                    only == null ? Value.MISSING : Value.of(LinkOptions.shown(each.options())))
-                .close();
-          });
+  /**
+   * Writes the replicated collections that fit, and adds those who read their whole databases.
+   *
+   * @param reserved the bytes that the report will get besides these and the readers
+   * @return the last name if more follow
+   */
+  private Value page(
+      ReportScope scope, List<Doc> linkRows, List<Doc> readers, long reserved, DocWriter into) {
+    Map<String, List<FeedHolds.Row>> ofDatabases = new HashMap<>();
+    for (FeedHolds.Row row : feeds.holds().readers()) {
+      row.namespaces().stream()
+          .filter(name -> !name.contains("."))
+          .forEach(name -> ofDatabases.computeIfAbsent(name, any -> new ArrayList<>()).add(row));
     }
+    long room = ReportScope.MAX_BYTES - reserved - bytesOf(readers);
+    try (ReadView view = view(false)) {
+      Iterator<CollectionEntry> all =
+          listed(scope, ReportScope.namedBy(linkRows, readers), view.catalog());
+      String last = "";
+      for (long count = 0; all.hasNext(); count++) {
+        CollectionEntry each = all.next();
+        String name = each.namespace().toString();
+        Doc row = row(each, view, scope.only() != null);
+        List<Doc> more =
+            ofDatabases.getOrDefault(each.namespace().database(), List.of()).stream()
+                .map(reader -> reader(name, reader))
+                .toList();
+        room -= bytesOf(more);
+        if (count == scope.limit() || (count > 0 && into.size() + bytesOf(List.of(row)) > room)) {
+          return Value.of(last);
+        }
+        into.add(row);
+        readers.addAll(more);
+        last = name;
+      }
+      return Value.MISSING;
+    }
+  }
+
+  private static Iterator<CollectionEntry> listed(
+      ReportScope scope, NavigableSet<String> linked, Catalog catalog) {
+    if (scope.only() != null) {
+      return Stream.ofNullable(catalog.find(scope.only())).iterator();
+    }
+    Stream<CollectionEntry> all =
+        scope.linkedOnly()
+            ? linked.tailSet(scope.after(), false).stream().map(catalog::named)
+            : catalog.after(scope.after()).stream();
+    return all.filter(each -> each != null && isOfUsers(each.namespace())).iterator();
+  }
+
+  static long bytesOf(List<Doc> rows) {
+    return rows.stream().mapToLong(row -> row.length() + ReportScope.ELEMENT_BYTES).sum();
+  }
+
+  private Doc row(CollectionEntry collection, ReadView view, boolean withOptions) {
+    DocWriter row = new DocWriter();
+    collection(collection, view, row);
+    Doc options = collection.options();
+    return row.put("options", withOptions ? Value.of(LinkOptions.shown(options)) : Value.MISSING)
+        .build();
   }
 
   private static boolean isOfUsers(Namespace name) {
@@ -194,10 +257,9 @@ public final class MemberReport {
     }
   }
 
-  /** The links of this set that read its collections, and those of other sets. */
+  /** The links of this set that read its collections, and those of other sets that name one. */
   private List<Doc> readers(List<LinkStatus> statuses) {
     List<Doc> readers = new ArrayList<>();
-    feeds.holds().refresh();
     try (ReadView view = view(false)) {
       for (LinkStatus status : statuses) {
         if (!status.definition().isRemote()) {
@@ -209,25 +271,19 @@ public final class MemberReport {
         }
       }
       for (FeedHolds.Row row : feeds.holds().readers()) {
-        for (String name : collectionsIn(row.namespaces(), view)) {
-          readers.add(
-              reader(name, row.target(), "").putDate("lastContact", row.lastSeenMillis()).build());
-        }
+        // a name without a dot stands for all collections of a database
+        row.namespaces().stream()
+            .filter(name -> name.contains("."))
+            .forEach(name -> readers.add(reader(name, row)));
       }
     }
     return readers;
   }
 
-  /** A name without a dot stands for all collections of a database. */
-  private static List<String> collectionsIn(List<String> names, ReadView view) {
-    return names.stream()
-        .flatMap(
-            name ->
-                name.contains(".")
-                    ? Stream.of(name)
-                    : view.catalog().inDatabase(name).stream()
-                        .map(each -> each.namespace().toString()))
-        .toList();
+  private static Doc reader(String collection, FeedHolds.Row row) {
+    return reader(collection, row.target(), "")
+        .putDate("lastContact", row.lastSeenMillis())
+        .build();
   }
 
   /** A reader; the target is empty unless it is a collection of this set. */

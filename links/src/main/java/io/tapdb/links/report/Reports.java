@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.links.report;
 
-import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -23,6 +22,9 @@ import java.util.function.Supplier;
 /** Makes the replies of {@code replicationReport}. The data must be open. */
 public final class Reports {
   private static final long TIMEOUT_MILLIS = 2000;
+
+  /** How a member of an earlier version refuses a request for a part of the collections. */
+  private static final String UNKNOWN_FIELD = "is an unknown field";
 
   private final Membership member;
   private final Workers workers;
@@ -49,64 +51,69 @@ public final class Reports {
     own.addLinks(rows);
   }
 
-  /**
-   * The part of this member.
-   *
-   * @param only the collection that it is about; null for all
-   */
-  public DocWriter ofMember(Namespace only) {
-    return own.of(only);
+  /** The part of this member. */
+  public DocWriter ofMember(ReportScope scope) {
+    return own.of(scope);
   }
 
   /**
    * Asks the other members, and merges their parts with that of this one.
    *
-   * @param only the collection that it is about; null for all
    * @param done called on a worker
    */
-  public void ofSet(Namespace only, boolean withGraph, Consumer<Doc> done) {
-    Doc mine = own.of(only).build();
-    Doc command =
-        new DocWriter()
-            .put("replicationReport", only == null ? Value.of(1) : Value.of(only.toString()))
-            .put("self", true)
-            .build();
+  public void ofSet(ReportScope scope, boolean withGraph, Consumer<Doc> done) {
+    Doc mine = own.of(scope).build();
+    ask(
+        scope,
+        answers -> workers.execute(() -> done.accept(merged(mine, answers, scope, withGraph))));
+  }
+
+  private void ask(ReportScope scope, Consumer<List<MemberPoll.Answer>> done) {
     MemberPoll.ask(
         peers,
         member.view(),
-        command,
+        scope.request(),
         TIMEOUT_MILLIS,
-        answers ->
-            workers.execute(
-                () -> done.accept(merged(mine, answers, only == null, withGraph).build())));
+        answers -> {
+          boolean hasOlder =
+              answers.stream().anyMatch(each -> each.error().contains(UNKNOWN_FIELD));
+          if (hasOlder && !scope.equals(scope.whole())) {
+            ask(scope.whole(), done);
+          } else {
+            done.accept(answers);
+          }
+        });
   }
 
-  private DocWriter merged(
-      Doc mine, List<MemberPoll.Answer> answers, boolean isOfAll, boolean withGraph) {
+  private Doc merged(
+      Doc mine, List<MemberPoll.Answer> answers, ReportScope scope, boolean withGraph) {
     List<Doc> parts = new ArrayList<>(List.of(mine));
     answers.stream().map(MemberPoll.Answer::reply).filter(Objects::nonNull).forEach(parts::add);
-    SetReport set = new SetReport(parts, spares());
+    SetReport set = new SetReport(parts, spares(), scope);
     List<Doc> collections = set.collections();
-    DocWriter reply = new DocWriter(4096).openArray("collections");
-    collections.forEach(reply::add);
-    reply.close().openArray("links");
-    set.links().forEach(reply::add);
-    reply.close().openArray("readers");
-    set.readers().forEach(reply::add);
-    reply.close().openArray("unreachable");
+    List<Doc> links = set.links();
+    DocWriter rest = new DocWriter().openArray("unreachable");
     Set<String> silent = new HashSet<>();
     for (MemberPoll.Answer answer : answers) {
       if (answer.reply() == null) {
         silent.add(answer.host());
-        reply.addOpen().put("host", answer.host()).put("error", answer.error()).close();
+        rest.addOpen().put("host", answer.host()).put("error", answer.error()).close();
       }
     }
-    reply.close().openArray("absent");
-    if (isOfAll) {
-      localCollections.absentFrom(parts, silent, clock.millis()).forEach(reply::add);
+    rest.close().openArray("absent");
+    if (scope.only() == null) {
+      localCollections.absentFrom(parts, silent, clock.millis()).forEach(rest::add);
     }
-    reply.close();
-    return withGraph ? reply.put("dot", LinkGraph.of(collections, set.links())) : reply;
+    rest.close().put("dot", withGraph ? Value.of(LinkGraph.of(collections, links)) : Value.MISSING);
+    long room = ReportScope.MAX_BYTES - rest.size() - MemberReport.bytesOf(links);
+    SetReport.Page page = set.page(collections, room);
+    return new DocWriter(4096)
+        .putDocs("collections", page.collections())
+        .putDocs("links", links)
+        .putDocs("readers", page.readers())
+        .copyAll(rest.build())
+        .put(ReportScope.NEXT, page.next().map(Value::of).orElse(Value.MISSING))
+        .build();
   }
 
   private List<String> spares() {

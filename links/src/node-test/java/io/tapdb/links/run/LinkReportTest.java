@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tapdb.commands.Pending;
 import io.tapdb.commands.TestNode;
+import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.Value;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,46 @@ class LinkReportTest {
   private List<String> graph() {
     String dot = db.admin("{replicationReport: 1, dot: true}").get("dot").string();
     return dot.lines().map(line -> line.strip().replace('"', '\'')).toList();
+  }
+
+  private static List<String> names(Doc report, String list) {
+    return report.get(list).doc().documents().stream().map(row -> row.get("ns").string()).toList();
+  }
+
+  @Test
+  void pagesHaveEachCollectionAndReaderOnce() {
+    db.ok("{create: 'A'}", "{create: 'B', mirror: 'A'}", "{create: 'C', mirror: 'BB'}");
+    db.ok("{create: 'D'}", "{create: 'E', mirror: 'D'}");
+    node.ok("local", "{create: 'L'}");
+    Doc whole = db.admin("{replicationReport: 1}");
+    assertThat(whole.has("next")).isFalse();
+    assertThat(names(whole, "collections")).hasSize(6);
+
+    for (int limit = 1; limit <= 7; limit++) {
+      List<String> collections = new ArrayList<>();
+      List<String> readers = new ArrayList<>();
+      Value next = Value.of("");
+      while (!next.isMissing()) {
+        Doc page = db.admin("{replicationReport: 1, limit: " + limit + ", after: " + next + "}");
+        assertThat(names(page, "collections")).hasSizeLessThanOrEqualTo(limit);
+        collections.addAll(names(page, "collections"));
+        readers.addAll(names(page, "readers"));
+        next = page.get("next");
+      }
+      assertThat(collections).isEqualTo(names(whole, "collections"));
+      assertThat(readers).containsExactly("test.A", "test.BB", "test.D");
+    }
+  }
+
+  @Test
+  void linkedOnlyLeavesOutWhatNoLinkOrReaderNames() {
+    db.ok("{create: 'A'}", "{create: 'B', mirror: 'A'}", "{create: 'OTHER'}");
+    node.ok("local", "{create: 'L'}");
+
+    assertThat(names(db.admin("{replicationReport: 1, linkedOnly: true}"), "collections"))
+        .containsExactly("test.A", "test.B");
+    assertThat(db.code("{replicationReport: 1, limit: 0}")).isEqualTo(2);
+    assertThat(db.code("{replicationReport: 'test.A', after: 'a'}")).isEqualTo(72);
   }
 
   @Test

@@ -58,7 +58,7 @@ public final class ConsoleApi {
               "{indexAdvice: 1, limit: 50, window: 'all', sort: 'work'}",
               Excerpts::bounded),
           admin("events", "{getHistory: 'events', after: 0}", Excerpts::bounded),
-          admin("links", "{replicationReport: 1}", Excerpts::linked),
+          admin("links", "{replicationReport: 1, linkedOnly: true}", Excerpts::linked),
           admin("cluster", "{clusterReplicationStatus: 1, tasks: 5}", Excerpts::bounded),
           admin("backups", "{serverStatus: 1, none: true, backups: 1}", Excerpts::bounded),
           admin(

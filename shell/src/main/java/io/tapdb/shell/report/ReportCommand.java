@@ -110,7 +110,7 @@ public final class ReportCommand implements Callable<Integer> {
             .append(
                 "$readPreference", new BsonDocument("mode", new BsonString("primaryPreferred")));
     try {
-      BsonDocument report = client.database("admin").runCommand(command, new BsonDocumentCodec());
+      BsonDocument report = allPages(client, command);
       System.out.println(text(report, collection != null));
       if (dot != null) {
         Files.writeString(dot, report.getString("dot").getValue());
@@ -126,6 +126,20 @@ public final class ReportCommand implements Callable<Integer> {
       System.err.println("tapdb: cannot write " + dot + ": " + failed);
     }
     return Connection.FAILED;
+  }
+
+  /** The first reply, with the collections and readers of those that follow it. */
+  private static BsonDocument allPages(TapClient client, BsonDocument command) {
+    BsonDocument report = client.database("admin").runCommand(command, new BsonDocumentCodec());
+    BsonDocument page = report;
+    while (page.containsKey("next")) {
+      command.append("after", page.get("next"));
+      page = client.database("admin").runCommand(command, new BsonDocumentCodec());
+      for (String list : List.of("collections", "readers")) {
+        report.getArray(list).addAll(page.getArray(list));
+      }
+    }
+    return report;
   }
 
   private String text(BsonDocument report, boolean isOfOne) {

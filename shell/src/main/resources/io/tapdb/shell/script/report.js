@@ -12,8 +12,17 @@
   tap.table = (columns, rows, fields) =>
     shownAs(host.table(columns, rows.map((row) => row.map((cell) => String(cell ?? '')))), fields);
 
-  const report = (database, subject) =>
-    database.adminCommand({ replicationReport: subject, $readPreference: { mode: 'primaryPreferred' } });
+  /** The first reply, with the collections and readers of those that follow it. */
+  const report = (database, subject) => {
+    const ask = (more) => database.adminCommand({ replicationReport: subject, ...more, $readPreference: { mode: 'primaryPreferred' } });
+    const all = ask({});
+    for (let page = all; page.next !== undefined;) {
+      page = ask({ after: page.next });
+      all.collections = all.collections.concat(page.collections);
+      all.readers = all.readers.concat(page.readers);
+    }
+    return all;
+  };
   const parts = ({ collections, links, readers, unreachable, absent = [] }) => ({ collections, links, readers, unreachable, absent });
 
   global.rs.report = () => {

@@ -46,7 +46,15 @@ public final class Readers {
    * @throws TapdbException if the user may not know them
    */
   public static Readers ofAll(Endpoint set) {
-    return new Readers(set.admin("replicationReport"));
+    Doc page = set.admin("replicationReport");
+    DocWriter all = new DocWriter().put("links", page.get("links")).openArray("readers");
+    Endpoint.documents(page.get("readers")).forEach(all::add);
+    while (page.has("next")) {
+      DocWriter ask = new DocWriter().put("replicationReport", 1).put("after", page.get("next"));
+      page = set.run("admin", ask.build());
+      Endpoint.documents(page.get("readers")).forEach(all::add);
+    }
+    return new Readers(all.close().build());
   }
 
   /**
