@@ -14,13 +14,15 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Fixed facts about a process; records when the node asks it to exit. */
 public final class TestProcess implements ProcessFacts, NodeLog {
-  private final List<Event> events = new CopyOnWriteArrayList<>();
+  private final Queue<Event> events = new ConcurrentLinkedQueue<>();
   private final AtomicInteger rotations = new AtomicInteger();
   private volatile Integer exitCode;
   private final List<Doc> audited = new CopyOnWriteArrayList<>();
@@ -109,7 +111,7 @@ public final class TestProcess implements ProcessFacts, NodeLog {
 
   /** The log of the node. */
   public List<Event> events() {
-    return events;
+    return List.copyOf(events);
   }
 
   /** The messages of the log. */
