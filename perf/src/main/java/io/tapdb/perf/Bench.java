@@ -11,6 +11,7 @@ import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
 import io.tapdb.perf.mongodb.SteadyBenchmark;
+import io.tapdb.perf.mongodb.TenantsBenchmark;
 import io.tapdb.perf.node.Leftovers;
 import io.tapdb.perf.search.SearchBenchmark;
 import io.tapdb.perf.series.SeriesBenchmark;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
       MongoDbBenchmark.class,
       ChartCommand.class,
       SteadyBenchmark.class,
+      TenantsBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,
       MirrorBenchmark.class,

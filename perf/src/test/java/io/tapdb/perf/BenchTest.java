@@ -83,6 +83,16 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void tenantsAreCreatedAndMeasured() throws IOException {
+    assertThat(
+            run("tenants", "--alone", "--tenants=3", "--warm-up=0", "--pairs=1", "--seconds=0.1"))
+        .extracting(finding -> finding.getString("name"))
+        .contains(
+            "3 tenants: create them", "3 tenants: listDatabases", "3 tenants: resident memory");
+  }
+
+  @Test
+  @Tag("soak")
   void timeSeriesAreLoadedWeighedAndQueried() throws IOException {
     assertThat(
             run(
