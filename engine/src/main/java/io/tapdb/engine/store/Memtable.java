@@ -6,8 +6,10 @@ import io.tapdb.invariant.Invariant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -46,6 +48,10 @@ final class Memtable implements Layer {
   private final Arena arena;
   private final ReferenceCount references = new ReferenceCount();
   private final LongMap<Section> sections = new LongMap<>();
+
+  /** Sections without a version yet. A table counts as written only from its first one on. */
+  private final Map<Integer, TreeSection> onlyStaged = new HashMap<>();
+
   private final List<Integer> tables = new ArrayList<>();
   private final Set<Integer> counted = new HashSet<>();
   private final long startTimestamp;
@@ -132,7 +138,12 @@ final class Memtable implements Layer {
 
   private void add(int table, byte[] key, long timestamp, int value, int valueBytes) {
     writableSection(table).put(key, timestamp, value);
-    grow(ENTRY_BYTES + key.length + valueBytes);
+    added(timestamp, key.length + valueBytes);
+  }
+
+  /** Counts a version whose key and value have so many bytes; commit lane only. */
+  void added(long timestamp, int bytes) {
+    grow((long) ENTRY_BYTES + bytes);
     if (lastTimestamp != timestamp) {
       lastTimestamp = timestamp;
     }
@@ -185,13 +196,32 @@ final class Memtable implements Layer {
     lastTimestamp = timestamp;
   }
 
-  private Section writableSection(int table) {
+  Arena arena() {
+    return arena;
+  }
+
+  /** The section for a {@link StagedVersion}; null if a run of keys lies in it. Lane only. */
+  TreeSection sectionToStage(int table) {
+    Section section = sections.get(table);
+    if (section == null) {
+      return onlyStaged.computeIfAbsent(table, this::newSection);
+    }
+    return section instanceof TreeSection keys ? keys : null;
+  }
+
+  private TreeSection newSection(int table) {
+    return new TreeSection(arena, Tables.kind(table));
+  }
+
+  /** The section for a new version; commit lane only. */
+  Section writableSection(int table) {
     if (sealed) {
       throw SEALED_IS_IMMUTABLE.violated("a write to table %d", table);
     }
     Section section = sections.get(table);
     if (section == null) {
-      section = new TreeSection(arena, Tables.kind(table));
+      TreeSection staged = onlyStaged.remove(table);
+      section = staged == null ? newSection(table) : staged;
       sections.put(table, section);
       synchronized (tables) {
         tables.add(table);

@@ -88,11 +88,20 @@ final class TreeSection implements Section {
 
   @Override
   public void put(byte[] key, long timestamp, int value) {
+    addVersion(addKey(key), timestamp, value);
+  }
+
+  /** The blob of a key, which is added if it is new. Readers pass over a key without versions. */
+  int addKey(byte[] key) {
     int blob = hashed == null ? tree.add(key) : hashed.get(key);
     if (blob == Arena.NONE) {
       blob = tree.add(key);
       hashed.add(key, blob);
     }
+    return blob;
+  }
+
+  void addVersion(int blob, long timestamp, int value) {
     int older = Blobs.tag(arena, blob);
     if (older != Arena.NONE && arena.getLong(older) == timestamp) {
       older = arena.getInt(older, OLDER);

@@ -271,14 +271,12 @@ public final class VersionStore implements AutoCloseable {
 
   /** Adds a version that is not visible to readers yet. A null value removes the key. */
   public void put(int table, byte[] key, OpTime opTime, byte[] value) {
-    advanceLastPut(opTime);
-    active.put(table, key, opTime.timestamp(), value);
+    activeAt(opTime).put(table, key, opTime.timestamp(), value);
   }
 
   /** Adds an unpublished version of a record. */
   public void putRecord(int table, long recordId, OpTime opTime, Doc record) {
-    advanceLastPut(opTime);
-    active.putRecord(table, recordId, opTime.timestamp(), record);
+    activeAt(opTime).putRecord(table, recordId, opTime.timestamp(), record);
   }
 
   /**
@@ -301,14 +299,21 @@ public final class VersionStore implements AutoCloseable {
 
   /** Adds unpublished versions of many keys of an index other than that on {@code _id}. */
   public void put(int table, KeyRun keys, OpTime opTime) {
-    advanceLastPut(opTime);
-    active.put(table, keys, opTime.timestamp());
+    activeAt(opTime).put(table, keys, opTime.timestamp());
   }
 
   /** Adds keys to an index that is being built, as of the newest published entry. */
   public void fill(int table, KeyRun keys, OpTime opTime) {
+    activeAt(opTime).fill(table, keys, opTime.timestamp());
+  }
+
+  Memtable active() {
+    return active;
+  }
+
+  Memtable activeAt(OpTime opTime) {
     advanceLastPut(opTime);
-    active.fill(table, keys, opTime.timestamp());
+    return active;
   }
 
   private void advanceLastPut(OpTime opTime) {

@@ -67,11 +67,8 @@ final class Applier {
   /** Puts the versions of one document write, whose record id has been assigned. */
   void apply(DocumentWrite write, OpTime opTime) {
     int table = write.collection().recordTable();
-    if (write.after() == null) {
-      store.put(table, Tables.recordKey(write.recordId()), opTime, null);
-    } else if (write.patch() == null
-        || !store.patch(table, write.recordId(), opTime, write.patch())) {
-      store.putRecord(table, write.recordId(), opTime, write.after());
+    if (!CommitStaging.put(write, store, opTime)) {
+      putVersions(write, opTime);
     }
     if (write.passedOver() != null) {
       memory.passedOver(write.passedOver());
@@ -81,7 +78,7 @@ final class Applier {
     searchRows.written(write.collection(), write.recordId(), opTime);
     store.ages().written(table, write.recordId(), write.insertTime(opTime), opTime);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());
-    putKeys(write, opTime);
+    noteMultikey(write, opTime);
     if (write.before() != null && write.after() != null) {
       noteMoves(write);
     }
@@ -91,6 +88,17 @@ final class Applier {
     if (write.collection().namespace().isAdminSystem()) {
       systemWrites.written(write.collection().namespace(), write.recordId(), opTime.timestamp());
     }
+  }
+
+  private void putVersions(DocumentWrite write, OpTime opTime) {
+    int table = write.collection().recordTable();
+    if (write.after() == null) {
+      store.put(table, Tables.recordKey(write.recordId()), opTime, null);
+    } else if (write.patch() == null
+        || !store.patch(table, write.recordId(), opTime, write.patch())) {
+      store.putRecord(table, write.recordId(), opTime, write.after());
+    }
+    KeyPuts.put(write.keys(), store, opTime);
   }
 
   private void noteMoves(DocumentWrite update) {
@@ -107,11 +115,11 @@ final class Applier {
     int table = write.collection().recordTable();
     store.putRecord(table, write.recordId(), published, write.after());
     store.count(table, 1, write.bytesChange(), write.recordId(), Integer.MAX_VALUE);
-    putKeys(write, published);
+    KeyPuts.put(write.keys(), store, published);
+    noteMultikey(write, published);
   }
 
-  private void putKeys(DocumentWrite write, OpTime opTime) {
-    KeyPuts.put(write.keys(), store, opTime);
+  private void noteMultikey(DocumentWrite write, OpTime opTime) {
     UUID uuid = write.collection().uuid();
     for (int index = 0; index < write.collection().indexes().size(); index++) {
       noteMultikey(uuid, index, write.newMultikey(index), opTime);

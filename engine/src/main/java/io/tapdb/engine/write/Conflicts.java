@@ -64,7 +64,8 @@ final class Conflicts {
     CollectionEntry checked = null;
     boolean untouched = false;
     for (WritePlan.Step step : plan.steps()) {
-      boolean safe = quiet || (reservation != null && reservation.covers(step));
+      boolean safe =
+          quiet || plan.isCoveredByIntents() || (reservation != null && reservation.covers(step));
       if (step instanceof WritePlan.DocumentStep document) {
         CollectionEntry collection = document.write().collection();
         if (!quiet && collection != checked && !plan.changesDefinitions()) {

@@ -11,6 +11,7 @@ import io.tapdb.engine.index.IndexKeys;
 import io.tapdb.engine.index.OrdinaryKind;
 import io.tapdb.engine.store.InsertTime;
 import io.tapdb.engine.store.RecordPatch;
+import io.tapdb.engine.store.StagedVersion;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ final class DocumentWrite {
   private boolean expired;
   private ParsedLogEntry passedOver;
   private long insertTime;
+  private List<StagedVersion> staged;
 
   private DocumentWrite(
       CollectionEntry collection,
@@ -184,6 +186,15 @@ final class DocumentWrite {
 
   void expired(boolean byRetention) {
     expired = byRetention;
+  }
+
+  /** Its versions if {@link CommitStaging} has staged them; otherwise null. */
+  List<StagedVersion> staged() {
+    return staged;
+  }
+
+  void staged(List<StagedVersion> versions) {
+    staged = versions;
   }
 
   boolean needsNewFormat() {

@@ -104,6 +104,10 @@ public final class ParsedLogEntry {
     }
   }
 
+  Signature signature() {
+    return signature;
+  }
+
   public OpTime opTime() {
     return opTime;
   }

@@ -344,6 +344,7 @@ public final class PlanBuilder {
       }
       requireRoomForKeys();
       write = write.derivedFor(present, charged);
+      plan.noteOtherKeys();
       charged.keep(write.heapBytes());
       unique.admit(write);
     } else if (lastBuildsUnique) {

@@ -3,8 +3,6 @@ package io.tapdb.engine.write;
 
 import io.tapdb.engine.store.VersionStore;
 import io.tapdb.oplog.OpTime;
-import java.util.Collections;
-import java.util.Iterator;
 
 /**
  * Commits valid plans: assigns an optime to each step, logs and applies it, and then publishes all
@@ -91,15 +89,9 @@ final class PlanCommitter {
     }
     entry.stamp(at, wall);
     journal.append(at, entry.bytes());
-    // each statement of a transaction has signed its own operations
-    Iterator<ParsedLogEntry> logged =
-        applier.undo().isOn()
-            ? new ParsedLogEntry(at, entry.bytes()).eachOperation().iterator()
-            : Collections.emptyIterator();
+    int operation = 0;
     for (WritePlan.Step step : plan.steps()) {
-      if (logged.hasNext()) {
-        logged.next().announceTo(applier.undo());
-      }
+      applier.undo().next(wall, entry.signature(operation++), true);
       if (step instanceof WritePlan.DocumentStep document) {
         applier.apply(document.write(), at);
       } else if (step instanceof WritePlan.DefinitionStep definition) {

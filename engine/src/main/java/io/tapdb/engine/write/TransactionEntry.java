@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.engine.catalog.Signature;
 import io.tapdb.engine.link.LinkMark;
 import io.tapdb.engine.session.StatementMark;
 import io.tapdb.oplog.OpTime;
@@ -26,9 +27,11 @@ final class TransactionEntry {
 
   private final byte[] bytes;
   private final int[] operations;
+  private final Signature[] signatures;
   private final int timestamps;
 
-  private TransactionEntry(byte[] bytes, int[] operations, int timestamps) {
+  private TransactionEntry(byte[] bytes, int[] operations, Signature[] signatures, int timestamps) {
+    this.signatures = signatures;
     this.timestamps = timestamps;
     this.bytes = bytes;
     this.operations = operations;
@@ -60,11 +63,13 @@ final class TransactionEntry {
     writer.close().close().open("prevOpTime").putTimestamp("ts", 0).put("t", -1L).close();
     byte[] bytes = writer.build().toByteArray();
     int[] places = new int[entries.size()];
+    Signature[] signatures = new Signature[entries.size()];
     int count = 0;
     for (Doc operation : operations(new Doc(bytes))) {
+      signatures[count] = new ParsedLogEntry(OpTime.NULL, operation).signature();
       places[count++] = operation.offset();
     }
-    return new TransactionEntry(bytes, places, TransactionParts.count(entries));
+    return new TransactionEntry(bytes, places, signatures, TransactionParts.count(entries));
   }
 
   /** The operations of an entry, in order. */
@@ -79,6 +84,11 @@ final class TransactionEntry {
   /** How many timestamps it takes: one for each of its {@link TransactionParts}. */
   int timestamps() {
     return timestamps;
+  }
+
+  /** Each statement of a transaction has signed its own operations; null if it has not. */
+  Signature signature(int operation) {
+    return signatures[operation];
   }
 
   /** Fills in the record that an operation changes. */

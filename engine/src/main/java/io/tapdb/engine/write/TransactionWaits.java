@@ -130,7 +130,8 @@ final class TransactionWaits {
 
   /** Another transaction that has written what a job writes, or null. */
   Transaction holderFor(WriteJob<?> job) {
-    return holder(job.planned.writes(), job.transaction);
+    boolean isCovered = job.planned.writes().isCoveredByIntents();
+    return isCovered ? null : holder(job.planned.writes(), job.transaction);
   }
 
   /** Submits a job again when that transaction has ended. */

@@ -31,6 +31,9 @@ final class WriteJob<R> implements LaneItem {
   /** Whether it gives way to short writes; see {@link LongWrites}. */
   boolean isLong;
 
+  /** Null unless its plan commits a large transaction. */
+  CommitStaging staging;
+
   int attempts;
 
   /** How often it was set aside until a flush. */
@@ -88,6 +91,8 @@ final class WriteJob<R> implements LaneItem {
         task::operation,
         () -> planned = task.plan(view.writtenBy(task.operation(), memory, signature)));
     memory.finish(transaction == null);
+    // a later attempt hurries: its reservation lasts for one turn
+    staging = attempts == 0 ? CommitStaging.of(planned.writes()) : null;
     isCostly |= view.snapshot().hasReadMuch();
     outdated = false;
   }
@@ -95,6 +100,7 @@ final class WriteJob<R> implements LaneItem {
   /** Frees a plan that is of no use, until a worker makes the next. */
   void discardPlan() {
     planned = new WriteTask.Planned<>(new WritePlan(0, 0), null);
+    staging = null;
     memory.clear();
     isCostly = true;
     outdated = true;

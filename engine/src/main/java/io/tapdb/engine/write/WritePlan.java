@@ -101,6 +101,8 @@ public final class WritePlan {
   /** The heap that its keys take; see {@link DocumentWrite#keyBytes}. */
   private long keyBytes;
 
+  private long bytesToStage;
+  private boolean hasOtherKeys;
   private boolean definitions;
   private boolean newFormat;
   private boolean needsRecordIds;
@@ -126,6 +128,7 @@ public final class WritePlan {
       needsRecordIds |= !RecordIdAssignment.isFinal(document.write());
       handled += document.write().handledBytes();
       keyBytes += document.write().keyBytes();
+      bytesToStage += CommitStaging.bytesOf(document.write());
       newFormat |= document.write().needsNewFormat();
     }
     if (step instanceof FillStep fill) {
@@ -200,6 +203,24 @@ public final class WritePlan {
   /** The transaction that the plan commits, or null. */
   StatementMark commit() {
     return commit;
+  }
+
+  /** Notes that a write of a transaction has got other keys than its statement has planned. */
+  void noteOtherKeys() {
+    hasOtherKeys = true;
+  }
+
+  /**
+   * Whether it commits a transaction whose {@link WriteIntents} cover all its records and unique
+   * values. No other write can have changed or claimed one of them then.
+   */
+  boolean isCoveredByIntents() {
+    return commit != null && !hasOtherKeys;
+  }
+
+  /** See {@link CommitStaging#bytesOf}. */
+  long bytesToStage() {
+    return bytesToStage;
   }
 
   void relyOnEmpty(int recordTable) {

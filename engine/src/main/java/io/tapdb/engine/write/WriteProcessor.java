@@ -65,7 +65,9 @@ final class WriteProcessor {
     } else if (!admission.open(job)) {
       job.failed(WriteGate.replacedError());
     } else if (!waiting.awaitsFlush(job)) {
-      if (job.outdated
+      if (!job.outdated && job.staging != null && job.staging.advance(store)) {
+        requeue(job);
+      } else if (job.outdated
           || conflicts.hasConflict(job.planned.writes(), catalogs.newest(), job.reservation)) {
         runAgain(job);
       } else {
