@@ -150,6 +150,14 @@ final class CostComparison implements CostTolerance.Probe {
     return new Verdict(verdict.name() + ", tenth run", verdict.detail());
   }
 
+  /** Judges a {@link LongRun} of these requests, which only TapDB gets. */
+  Verdict judgeRun(List<BsonDocument> requests) {
+    LongRun run = LongRun.of(requests, tapdb);
+    return run.sticks()
+        ? new Verdict(LongRun.STICKS, "  " + run)
+        : new Verdict(run.plans() > 1 ? "long run with rivals" : "long run of one plan", null);
+  }
+
   /** Runs a request on both servers until they trust its plan. */
   void settle(BsonDocument request) {
     for (int run = 1; run < SETTLED_RUN; run++) {

@@ -31,6 +31,9 @@ final class CostSearch {
   /** Of so many shapes, one is also judged by its tenth run. */
   private static final int SETTLED_EVERY = 8;
 
+  /** For so many shapes, one more gets a {@link LongRun}. */
+  private static final int SHAPES_PER_RUN = 40;
+
   /** Of so many requests, one may cost too much. */
   private static final int REQUESTS_PER_EXCESS = 5000;
 
@@ -67,6 +70,9 @@ final class CostSearch {
         }
         judge(requests, shape % SETTLED_EVERY == 1).ifPresent(findings::add);
       }
+      for (int run = 0; run < shapes / SHAPES_PER_RUN; run++) {
+        judgeRun(workload.nextRun(rule, LongRun.REQUESTS), seed);
+      }
       nanosToShrink += (System.nanoTime() - start) / 2;
       // only now, since shrinking changes the plan caches
       findings.sort(Comparator.comparing(finding -> !isAboutAnswer(finding)));
@@ -89,6 +95,19 @@ final class CostSearch {
       }
     }
     return Optional.empty();
+  }
+
+  private void judgeRun(List<BsonDocument> requests, long seed) {
+    CostComparison.Verdict verdict = comparison.judgeRun(requests);
+    (verdict.differs() ? differences : passed).merge(verdict.name(), 1, Integer::sum);
+    if (verdict.differs()) {
+      Finding first = new Finding(requests.subList(0, 1), verdict);
+      examples.accept(verdict.name() + ", with -Dseed=" + seed + "\n" + text(first));
+    }
+  }
+
+  boolean hasStickingPlan() {
+    return differences.containsKey(LongRun.STICKS);
   }
 
   private static boolean isAboutAnswer(Finding finding) {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: hardly any request examines much more than on MongoDB, and no plan changes an answer.
- * Method: both hold the same large collections, get the same generated requests, and their
+ * Goal: hardly any request examines much more than on MongoDB, and no plan sticks or changes an
+ * answer. Method: both hold the same large collections, get the same generated requests, and their
  * profilers are compared. Without {@code TAPDB_MONGOD} the test is skipped.
  */
 class CostsTest {
@@ -66,7 +66,7 @@ class CostsTest {
         && System.nanoTime() < end
         && (keepsGoing || !search.hasWrongAnswer()));
     String report = "seeds " + first + " to " + (seed - 1) + ": " + search.report();
-    if (search.hasWrongAnswer() || search.hasTooManyExcesses()) {
+    if (search.hasWrongAnswer() || search.hasStickingPlan() || search.hasTooManyExcesses()) {
       throw new AssertionError(report);
     }
     System.out.println(report);

@@ -70,6 +70,16 @@ final class Workload {
 
   /** One request, or several that differ only in their constants. */
   List<BsonDocument> nextShape(String rule) {
+    String shape = shape(rule);
+    return requests(shape, random.nextInt(6) == 0 ? REPETITIONS : 1);
+  }
+
+  /** So many requests that differ only in their constants. */
+  List<BsonDocument> nextRun(String rule, int length) {
+    return requests(shape(rule), length);
+  }
+
+  private String shape(String rule) {
     List<Map.Entry<String, Integer>> fields = new ArrayList<>(fieldsOfAnIndex());
     fields.addAll(fieldsOfAnIndex());
     int direction = random.nextBoolean() ? 1 : -1;
@@ -86,8 +96,12 @@ final class Workload {
     while (ABOUT_FIELD.matcher(shape).find()) {
       shape = replace(ABOUT_FIELD, shape, found -> about(found.group(1), found.group(2)));
     }
+    return shape;
+  }
+
+  private List<BsonDocument> requests(String shape, int count) {
     List<BsonDocument> requests = new ArrayList<>();
-    for (int left = random.nextInt(6) == 0 ? REPETITIONS : 1; left > 0; left--) {
+    for (int left = count; left > 0; left--) {
       requests.add(
           BsonDocument.parse(
               replace(CONSTANT, shape, found -> constants.draw(found.group(1), found.group(2)))));

@@ -86,6 +86,15 @@ public final class Filters {
     return needed;
   }
 
+  /** The most conditions that one test of a document runs. A list of values counts as one. */
+  public static int conditions(Filter filter) {
+    int sum = 0;
+    for (Filter child : filter instanceof LogicalFilter all ? all.tests() : filter.children()) {
+      sum += conditions(child);
+    }
+    return Math.max(1, sum);
+  }
+
   /** Whether the filter has a {@code $meta}. */
   public static boolean readsMetadata(Filter filter) {
     if (filter instanceof ExpressionFilter expression) {

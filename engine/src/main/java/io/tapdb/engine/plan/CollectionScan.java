@@ -65,6 +65,11 @@ public record CollectionScan(
   }
 
   @Override
+  public int conditions() {
+    return filter == null ? 0 : Filters.conditions(filter);
+  }
+
+  @Override
   public Stage open(ScanContext context) {
     return collection.isClustered()
         ? new ClusteredScan(this, context, filter, backward)

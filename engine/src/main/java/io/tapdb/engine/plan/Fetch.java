@@ -36,11 +36,16 @@ public record Fetch(PlanNode input, Filter filter) implements PlanNode {
   }
 
   @Override
-  public PlanNode counting() {
-    return new Counting(input.counting());
+  public int conditions() {
+    return filter == null ? 0 : Filters.conditions(filter);
   }
 
-  private record Counting(PlanNode input) implements PlanNode {
+  @Override
+  public PlanNode counting() {
+    return new Counting(input.counting(), conditions());
+  }
+
+  private record Counting(PlanNode input, int conditions) implements PlanNode {
     @Override
     public String stage() {
       return "FETCH";

@@ -32,6 +32,11 @@ public record IdLookup(IndexEntry index, List<Value> ids, Filter filter) impleme
   }
 
   @Override
+  public int conditions() {
+    return filter == null ? 0 : Filters.conditions(filter);
+  }
+
+  @Override
   public Stage open(ScanContext context) {
     return new Lookup(this, context);
   }

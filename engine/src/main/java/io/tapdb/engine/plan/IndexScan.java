@@ -119,6 +119,11 @@ public final class IndexScan implements PlanNode {
   }
 
   @Override
+  public int conditions() {
+    return filter == null ? 0 : filter.conditions();
+  }
+
+  @Override
   public IndexEntry index() {
     return index;
   }

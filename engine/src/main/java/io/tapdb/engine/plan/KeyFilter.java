@@ -52,6 +52,10 @@ public final class KeyFilter {
         Filters.tellsNumberTypes(filter));
   }
 
+  int conditions() {
+    return Filters.conditions(filter);
+  }
+
   Doc describe() {
     return Filters.describe(filter);
   }

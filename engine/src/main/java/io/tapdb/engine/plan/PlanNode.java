@@ -30,6 +30,11 @@ public interface PlanNode {
     return null;
   }
 
+  /** The conditions of the filter that the step itself tests on each row; 0 without one. */
+  default int conditions() {
+    return 0;
+  }
+
   /** Whether the step itself counts as a collection scan. */
   default boolean scansCollection() {
     return false;

@@ -17,6 +17,7 @@ public abstract class Stage implements AutoCloseable {
   protected final StageStats stats = new StageStats();
   private InstantSource clock;
   private QueryMemory.Part memory;
+  private int conditions = -1;
   private long reportedKeys;
   private long reportedDocuments;
   private long reportedRows;
@@ -111,6 +112,35 @@ public abstract class Stage implements AutoCloseable {
       sum += input.docsExamined();
     }
     return sum;
+  }
+
+  /** The most conditions that this stage or one below it tests on a row. */
+  public final int largestFilter() {
+    int most = conditions();
+    for (Stage input : inputs) {
+      most = Math.max(most, input.largestFilter());
+    }
+    return most;
+  }
+
+  /** The conditions that all filters may have tested, without the first few for each row. */
+  public final long conditionsTested(int few) {
+    long rows =
+        inputs.isEmpty()
+            ? Math.max(stats.keysExamined, stats.docsExamined)
+            : input().stats.advanced;
+    long sum = rows * Math.max(0, conditions() - few);
+    for (Stage input : inputs) {
+      sum += input.conditionsTested(few);
+    }
+    return sum;
+  }
+
+  private int conditions() {
+    if (conditions < 0) {
+      conditions = node.conditions();
+    }
+    return conditions;
   }
 
   /** Tells an operation what this stage and those below it have examined since the last call. */

@@ -43,7 +43,7 @@ final class Attempt {
     boolean counts = !plan.endsEarly(window);
     if (counts && plan.rows() instanceof CollectionScan scan && !scan.collection().isClustered()) {
       long all = lender.records();
-      double cost = CostModel.of(new Work(0, all, all, 0), !plan.ordered(), window);
+      double cost = CostModel.of(Work.ofScan(all, scan.conditions()), !plan.ordered(), window);
       return new Outcome(plan, cost <= budget ? Reach.END : Reach.UNFINISHED, all, cost);
     }
     Attempt done = run(plan, counts ? plan.rows().counting() : plan.rows(), window, budget, lender);
@@ -90,12 +90,11 @@ final class Attempt {
     if (context.examined() > 0 && (left < 0 || context.examined() > budget + LEAST_SEEKS)) {
       throw new OutOfWork();
     }
-    context.after(Math.max(0, CostModel.keysWithin(left)), this::check);
+    context.after(Math.max(0, CostModel.keysWithin(left, stage.largestFilter())), this::check);
   }
 
   private double cost() {
-    Work work =
-        new Work(stage.keysExamined(), stage.docsExamined(), stage.stats().advanced, rowsToFetch);
+    Work work = Work.of(stage, stage.stats().advanced, rowsToFetch);
     return CostModel.of(work, !plan.ordered(), window);
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ public final class PlanCache {
   private static final int MAX_BYTES = 4 << 20;
 
   /** The size of an entry without its texts. */
-  private static final int ENTRY_BYTES = 240;
+  private static final int ENTRY_BYTES = 264;
 
   /**
    * A shape with the names of its candidates. Other constants may admit other indexes, partial ones
@@ -45,6 +46,7 @@ public final class PlanCache {
    * @param plan the place of the last winner among the candidates
    * @param branches the ways that it takes for the branches of an {@code $or}
    * @param trials how many runs have begun with a trial
+   * @param runs counts those that have trusted the entry, without a change of the cache
    * @param usualWaste see {@link ReplanPolicy#usualAfter}
    * @param works the keys that the winner has examined
    * @param outline the winner as shown by {@code $planCacheStats}
@@ -54,11 +56,14 @@ public final class PlanCache {
       int plan,
       List<String> branches,
       long trials,
+      AtomicLong runs,
       long usualWaste,
       long works,
       Doc outline,
       boolean filtered) {
-    private static final Entry NONE = new Entry(0, List.of(), 0, 0, 0, Doc.EMPTY, false);
+    private static Entry none() {
+      return new Entry(0, List.of(), 0, new AtomicLong(), 0, 0, Doc.EMPTY, false);
+    }
   }
 
   private final Cache<Key, Entry> choices =
@@ -84,7 +89,7 @@ public final class PlanCache {
 
   /** Changes an entry; one that is missing has had no trials. */
   void update(Key key, UnaryOperator<Entry> change) {
-    choices.asMap().compute(key, (same, old) -> change.apply(old == null ? Entry.NONE : old));
+    choices.asMap().compute(key, (same, old) -> change.apply(old == null ? Entry.none() : old));
   }
 
   /** The entries for the current definition of a collection: by their shapes. */

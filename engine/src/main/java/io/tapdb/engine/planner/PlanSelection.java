@@ -64,15 +64,15 @@ public final class PlanSelection {
     if (ofShape == null || ReplanPolicy.isLearning(ofShape.trials())) {
       Outcome best = PlanTrial.of(context).choose(candidates);
       remember(key, best.candidate(), best.examined(), 1, usual -> usual);
-      PlanNode plan = watched(best.candidate(), policy(best), takesOver, teaches(key, true));
+      PlanNode plan = watched(best.candidate(), policy(best), takesOver, teachesAnyWaste(key));
       return QueryPlan.of(plan, false);
     }
     PlanCache.Key own = key.withBounds(BoundsHash.of(candidates));
     PlanCache.Entry exception = cache.get(own);
     if (exception != null) {
-      return trusted(exception, takesOver, teaches(own, false));
+      return trusted(exception, takesOver, teaches(own));
     }
-    ReplanningStage.Ending teachesBoth = teaches(key, false).andThen(teaches(own, true));
+    ReplanningStage.Ending teachesBoth = teaches(key).andThen(teachesAnyWaste(own));
     Outcome checked = checked(ofShape, context);
     if (checked == null) {
       return trusted(ofShape, takesOver, teachesBoth);
@@ -80,7 +80,7 @@ public final class PlanSelection {
     if (checked.candidate() != candidates.get(ofShape.plan())) {
       remember(key, checked.candidate(), checked.examined(), 0, usual -> usual);
     }
-    ReplanningStage.Ending ending = checked.isFinished() ? teaches(key, false) : teachesBoth;
+    ReplanningStage.Ending ending = checked.isFinished() ? teaches(key) : teachesBoth;
     return QueryPlan.of(watched(checked.candidate(), policy(checked), takesOver, ending), true);
   }
 
@@ -88,7 +88,8 @@ public final class PlanSelection {
       PlanCache.Entry known, Consumer<Candidate> takesOver, ReplanningStage.Ending ending) {
     Candidate plan = candidates.get(known.plan());
     OrBranch.repeatChoices(plan.rows(), known.branches().iterator());
-    ReplanPolicy policy = ReplanPolicy.trusted(candidates.size(), known.usualWaste());
+    ReplanPolicy policy =
+        ReplanPolicy.cached(candidates.size(), known.usualWaste(), known.runs().getAndIncrement());
     return QueryPlan.of(watched(plan, policy, takesOver, ending), true);
   }
 
@@ -96,14 +97,24 @@ public final class PlanSelection {
     return tried.policy(candidates.size());
   }
 
-  private ReplanningStage.Ending teaches(PlanCache.Key entry, boolean learning) {
-    return (last, examined, waste) ->
+  /** For an entry that is still being learnt. */
+  private ReplanningStage.Ending teachesAnyWaste(PlanCache.Key entry) {
+    return (last, examined, waste, verdict) ->
+        remember(entry, last, examined, 0, usual -> Math.max(usual, waste));
+  }
+
+  /** Values that have bypassed the plan of their shape are only an exception to it. */
+  private ReplanningStage.Ending teaches(PlanCache.Key entry) {
+    return (last, examined, waste, verdict) -> {
+      if (verdict != ReplanPolicy.Verdict.BYPASSED || entry.bounds() != null) {
         remember(
             entry,
             last,
             examined,
             0,
-            usual -> ReplanPolicy.usualAfter(candidates.size(), usual, waste, learning));
+            usual -> ReplanPolicy.usualAfter(candidates.size(), usual, waste, verdict));
+      }
+    };
   }
 
   /** The outcome of the check of a cached scan; null for any other plan, or a short scan. */
@@ -143,7 +154,8 @@ public final class PlanSelection {
   private PlanNode explained(Outcome first) {
     AtomicReference<Candidate> last = new AtomicReference<>(first.candidate());
     PlanNode watched =
-        watched(first.candidate(), policy(first), last::set, (plan, examined, waste) -> {});
+        watched(
+            first.candidate(), policy(first), last::set, (plan, examined, waste, verdict) -> {});
     return new PlanNode() {
       @Override
       public String stage() {
@@ -186,6 +198,7 @@ public final class PlanSelection {
                 place,
                 branches,
                 old.trials() + trials,
+                old.runs(),
                 usualWaste.applyAsLong(old.usualWaste()),
                 works,
                 outline,

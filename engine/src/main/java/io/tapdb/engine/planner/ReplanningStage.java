@@ -12,6 +12,7 @@ import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.planner.CostModel.Work;
 import io.tapdb.engine.planner.ReplanPolicy.Action;
 import io.tapdb.engine.planner.ReplanPolicy.State;
+import io.tapdb.engine.planner.ReplanPolicy.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,12 @@ final class ReplanningStage implements PlanNode {
 
   /** Learns from a run that was not left to the cache. */
   interface Ending {
-    void ended(Candidate last, long examined, long waste);
+    void ended(Candidate last, long examined, long waste, Verdict verdict);
 
     default Ending andThen(Ending next) {
-      return (last, examined, waste) -> {
-        ended(last, examined, waste);
-        next.ended(last, examined, waste);
+      return (last, examined, waste, verdict) -> {
+        ended(last, examined, waste, verdict);
+        next.ended(last, examined, waste, verdict);
       };
     }
   }
@@ -93,6 +94,7 @@ final class ReplanningStage implements PlanNode {
     /** Where one row for each value is enough, a row too many does no harm. */
     private final boolean mayRepeat = spec.onePerValue() != null;
 
+    private Verdict verdict = policy.verdict();
     private boolean watching = true;
     private boolean isClosed;
     private int snapshot;
@@ -116,17 +118,27 @@ final class ReplanningStage implements PlanNode {
       examinedBefore = context.examined();
       watching &= policy.state() != State.PROVEN;
       if (watching) {
-        context.after(policy.keysUntilLook(0, 0), this::look);
+        lookAfter(policy.keysUntilLook(0, 0));
       }
+    }
+
+    private void lookAfter(long keys) {
+      context.after((long) (keys / (1 + CostModel.ofFilter(input().largestFilter()))), this::look);
     }
 
     private long examined() {
       return context.examined() - examinedBefore;
     }
 
+    /** The examined keys, and as many more as the tests of a large filter have cost. */
+    private long effort() {
+      long tested = input().conditionsTested(CostModel.FREE_CONDITIONS);
+      return examined() + (long) CostModel.ofConditions(tested);
+    }
+
     private long waste() {
       long needed = mayRepeat ? 0 : spec.skipLimit().likely().wanted();
-      return CostModel.waste(examined(), input().returnedBy(rows), needed);
+      return CostModel.waste(effort(), input().returnedBy(rows), needed);
     }
 
     /** The cost of the current plan so far, with the documents that a later step has fetched. */
@@ -134,9 +146,7 @@ final class ReplanningStage implements PlanNode {
       Stage plan = input();
       long toFetch = current.fetchesLate() ? stats.advanced : 0;
       return CostModel.of(
-          new Work(plan.keysExamined(), plan.docsExamined(), plan.returnedBy(rows), toFetch),
-          !current.ordered(),
-          spec.skipLimit());
+          Work.of(plan, plan.returnedBy(rows), toFetch), !current.ordered(), spec.skipLimit());
     }
 
     private void look() {
@@ -152,20 +162,21 @@ final class ReplanningStage implements PlanNode {
       policy = look.next();
       Optional<Outcome> better =
           look.action() == Action.NOTHING ? Optional.empty() : tryRivals(look);
+      verdict = verdict.after(look.action(), better.isPresent());
       if (better.isPresent()) {
         current = better.get().candidate();
         policy = better.get().policy(candidates.size());
         throw new OutOfWork();
       }
-      context.after(policy.keysUntilLook(waste, examined()), this::look);
+      lookAfter(policy.keysUntilLook(waste, effort()));
     }
 
     /** A plan is its own rival if one of its branches has found a better way. */
     private Optional<Outcome> tryRivals(ReplanPolicy.Look look) {
-      boolean thorough = look.action() == Action.CHALLENGE;
+      boolean thorough = look.action() != Action.PROBE;
       boolean expectsLimit = thorough && stats.advanced < spec.skipLimit().likely().wanted();
       PlanTrial trial = new PlanTrial(context, expectsLimit, thorough);
-      double budget = CostModel.ofKeys((double) look.keys(), spent(), examined());
+      double budget = CostModel.ofKeys((double) look.keys(), spent(), effort());
       trial.compareBranches(current, budget);
       return trial.challenge(
           candidates.stream()
@@ -207,6 +218,7 @@ final class ReplanningStage implements PlanNode {
       current =
           candidates.stream().filter(Candidate::ordered).findFirst().orElseThrow(() -> failed);
       policy = ReplanPolicy.proven(candidates.size());
+      verdict = Verdict.UPHELD;
       changePlan();
     }
 
@@ -253,8 +265,8 @@ final class ReplanningStage implements PlanNode {
     @Override
     public void close() {
       super.close();
-      if (!isClosed && policy.state() != State.TRUSTED) {
-        ending.ended(current, examined(), waste());
+      if (!isClosed && verdict != Verdict.UNKNOWN) {
+        ending.ended(current, examined(), waste(), verdict);
       }
       isClosed = true;
     }

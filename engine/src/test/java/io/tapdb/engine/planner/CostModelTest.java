@@ -29,7 +29,7 @@ class CostModelTest {
           """)
   void aPlanCosts(ArgumentsAccessor row) {
     CostModel.Work work =
-        new CostModel.Work(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
+        new CostModel.Work(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), 0);
     SkipLimit window = new SkipLimit(row.getLong(6), row.getLong(7));
     assertThat(CostModel.of(work, row.getBoolean(5), window)).isEqualTo(row.getDouble(8));
   }
@@ -47,6 +47,14 @@ class CostModelTest {
           """)
   void aPlanWastes(String name, long examined, long rows, long needed, long waste) {
     assertThat(CostModel.waste(examined, rows, needed)).as(name).isEqualTo(waste);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 150, 100", "32, 150, 100", "40, 250, 73", "8032, 100150, 0"})
+  void onlyALargeFilterHasAPrice(int conditions, double ofScan, long keysWithin) {
+    assertThat(CostModel.of(CostModel.Work.ofScan(100, conditions), false, SkipLimit.ALL))
+        .isEqualTo(ofScan);
+    assertThat(CostModel.keysWithin(275, conditions)).isEqualTo(keysWithin);
   }
 
   @Test

@@ -23,7 +23,8 @@ class PlanCacheTest {
   }
 
   private static UnaryOperator<PlanCache.Entry> entry(long works) {
-    return old -> new PlanCache.Entry(0, List.of(), old.trials() + 1, 0, works, Doc.EMPTY, false);
+    return old ->
+        new PlanCache.Entry(0, List.of(), old.trials() + 1, old.runs(), 0, works, Doc.EMPTY, false);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.engine.ExaminedWork;
 import io.tapdb.engine.TestEngine;
+import io.tapdb.engine.request.FindRequest;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -117,6 +118,32 @@ class PlanningWorkTest {
                 .formatted(list(100, i -> "{user: %d, at: {$lt: %d}}".formatted(i, i + number)));
     settles(any);
     assertThat(run(any.apply(1)).documents).isLessThanOrEqualTo(1000);
+  }
+
+  private static FindRequest pairs(int first) {
+    IntFunction<String> pair =
+        i -> "{at: " + (first + 7 * i) + ", user: " + (first + 7 * i) % 300 + "}";
+    return TestEngine.query("{$or: [" + list(200, pair) + "]}");
+  }
+
+  /** One scan of all the values of {@code at} has no more keys, but tests each on every pair. */
+  @Test
+  void aLongOrOfPairsIsNotTestedOnEachKey() {
+    index("{at: 1, user: 1}");
+    assertThat(engine.plan(pairs(0))).startsWith("FETCH < OR");
+  }
+
+  @Test
+  void aCachedPlanGivesWayWhenItsLargeFilterMeetsKeys() {
+    index("{at: 1, user: 1}");
+    assertThat(engine.plan(pairs(5000))).startsWith("FETCH < IXSCAN");
+    IntStream.range(0, ReplanPolicy.LEARNING_RUNS).forEach(run -> engine.find(pairs(5000)));
+    ExaminedWork changing = new ExaminedWork();
+    assertThat(changing.find(engine, pairs(0))).hasSize(200);
+    assertThat(changing.tried).isGreaterThanOrEqualTo(200);
+    ExaminedWork next = new ExaminedWork();
+    assertThat(next.find(engine, pairs(1))).hasSize(200);
+    assertThat(next.tried).isLessThan(50);
   }
 
   @Test
