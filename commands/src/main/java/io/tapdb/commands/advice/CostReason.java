@@ -13,6 +13,9 @@ import java.util.List;
 enum CostReason {
   LACKS_INDEX("lacksIndex", "It lacks an index."),
   SERVED("served", "An index serves it by now; its work is from before."),
+  SMALL_GAIN(
+      "smallGain",
+      "An index would help it, but save too little of the collection's work to be worth its writes."),
   FREQUENT("frequent", "Each run examines little. Ask less often, or for more at once."),
   TIME_SERIES(
       "timeSeries",
@@ -41,8 +44,9 @@ enum CostReason {
    * What the advisor has found for a shape.
    *
    * @param served whether the present indexes serve all of its costly searches
+   * @param curable whether a further index would serve one of them
    */
-  record Facts(boolean advised, boolean served, boolean ofTimeSeries) {}
+  record Facts(boolean advised, boolean served, boolean curable, boolean ofTimeSeries) {}
 
   private final String code;
   private final String text;
@@ -62,7 +66,8 @@ enum CostReason {
       return FREQUENT;
     }
     if (!cost.searches().isEmpty()) {
-      return facts.served ? SERVED : facts.ofTimeSeries ? TIME_SERIES : ofWaste(cost);
+      CostReason unserved = facts.ofTimeSeries ? TIME_SERIES : ofWaste(cost);
+      return facts.served ? SERVED : facts.curable ? SMALL_GAIN : unserved;
     }
     if (isLittle(cost.totals())) {
       return FREQUENT;

@@ -39,6 +39,7 @@ final class SetAdvice {
   private final List<MemberCosts> members = new ArrayList<>();
 
   private final Set<CostlySearch> served = new HashSet<>();
+  private final Set<CostlySearch> curable = new HashSet<>();
   private final List<Doc> memberRows = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final DropAdvice drops;
@@ -138,6 +139,7 @@ final class SetAdvice {
           IndexAdvisor.Findings found =
               advisor.advise(namespace, searches, drops::serves, invocation.operation());
           served.addAll(found.served());
+          curable.addAll(found.curable());
           found.advice().forEach(advice -> all.add(Proposal.of(advice, owners)));
         });
     all.sort(Comparator.comparingLong((Proposal each) -> each.advice.saving()).reversed());
@@ -152,6 +154,7 @@ final class SetAdvice {
         new CostReason.Facts(
             proposals.stream().anyMatch(each -> each.savings.containsKey(cost)),
             served.containsAll(cost.searches()),
+            cost.searches().stream().anyMatch(curable::contains),
             collection != null && collection.isTimeSeries()));
   }
 
@@ -218,6 +221,8 @@ final class SetAdvice {
               "command",
               ShellText.createIndex(index.namespace(), index.key(), each.advice.options()))
           .put("workSaved", each.advice.saving())
+          .put("keysPerDocument", each.advice.writeCost().keys())
+          .put("bytesPerDocument", each.advice.writeCost().bytes())
           .put("work", each.savings.keySet().stream().mapToLong(ShapeCost::work).sum())
           .putTexts(
               "shapes",

@@ -7,8 +7,10 @@ import io.tapdb.commands.TestNode;
 import io.tapdb.document.Namespace;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
 import io.tapdb.replica.slow.SlowOperations;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +98,78 @@ class IndexAdviceTest {
 
     assertThat(commands()).containsExactly("({b: 1, a: 1})");
     assertThat(advice("create").getFirst().get("shapes").doc().size()).isEqualTo(3);
+  }
+
+  /** Runs each form of a list page with four optional filters and two orders. */
+  private long listTickets(int orgs) {
+    List<String> optional = List.of("state", "owner", "priority", "labels");
+    long work = 0;
+    for (int form = 0; form < 32; form++) {
+      StringBuilder filter = new StringBuilder("deletedAt: null, org: " + form % orgs);
+      for (int field = 0; field < optional.size(); field++) {
+        filter.append((form >> field & 1) == 0 ? "" : ", " + optional.get(field) + ": 1");
+      }
+      String order = form < 16 ? "changed" : "_id";
+      work +=
+          work("find: 'tickets', filter: {" + filter + "}, limit: 20, sort: {" + order + ": -1}");
+    }
+    return work;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40, false, 2", "2, true, 5"})
+  void aListPageGetsAFewIndexesWithMostOfTheGain(int orgs, boolean hasIndex, int most) {
+    SplittableRandom random = new SplittableRandom(1);
+    DocWriter insert = new DocWriter().put("insert", "tickets").openArray("documents");
+    for (int id = 0; id < 2000; id++) {
+      insert.addOpen().put("_id", id).put("org", random.nextInt(orgs));
+      insert.put("state", random.nextInt(3)).put("owner", random.nextInt(30));
+      insert.put("priority", random.nextInt(4)).put("changed", random.nextInt());
+      insert.openArray("labels").add(Value.of(id % 10)).add(Value.of(10 + id % 7)).close().close();
+    }
+    node.run("test", insert.close().build());
+    if (hasIndex) {
+      node.ok("{createIndexes: 'tickets', indexes: [{name: 'org', key: {org: 1}}]}");
+    }
+    long before = listTickets(orgs);
+    assertThat(advice("create")).hasSizeBetween(1, most).allSatisfy(index -> follow(node, index));
+    assertThat(commands()).isEmpty();
+    assertThat(advice("shapes"))
+        .map(shape -> shape.get("reason").string())
+        .doesNotContain("noGain");
+    assertThat(listTickets(orgs)).isLessThan(before / 8);
+  }
+
+  @Test
+  void indexesThatDifferInADirectionAreAdvisedOnlyIfASortNeedsBoth() {
+    node.ok("{find: 'c', filter: {same: 1}, sort: {a: 1}, limit: 1}");
+    node.ok("{find: 'c', filter: {same: 1}, sort: {a: -1}, limit: 1}");
+    assertThat(commands()).hasSize(1);
+    index("concealed", "{same: -1, a: 1}, hidden: true");
+    assertThat(commands()).isEmpty();
+    node.ok("{find: 'c', sort: {same: 1, a: 1}, limit: 1}");
+    assertThat(commands()).containsExactly("({same: 1, a: 1})");
+  }
+
+  @Test
+  void aShortAndRareSearchGetsNoIndexBesideABusyOne() {
+    IntStream.range(0, 120).forEach(run -> node.ok("{find: 'c', filter: {a: 5}}"));
+    node.ok("{find: 'c', filter: {b: 5}}");
+    assertThat(commands()).containsExactly("({a: 1})");
+    follow(node, advice("create").getFirst());
+    assertThat(commands()).isEmpty();
+    assertThat(advice("shapes"))
+        .map(shape -> shape.get("reason").string())
+        .startsWith("served", "smallGain");
+  }
+
+  @Test
+  void anIndexSaysWhatItCostsAWrite() {
+    node.fill("lists", 1, 200, "list: [#, 0, -#]");
+    node.ok("{find: 'lists', filter: {list: 5}}");
+    Doc index = advice("create").getFirst();
+    assertThat(index.get("keysPerDocument").float64()).isEqualTo(3);
+    assertThat(index.get("bytesPerDocument").int64()).isBetween(3 * 9L, 3 * 16L);
   }
 
   @Test

@@ -7,13 +7,13 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.engine.advice.WhatIf.Outcome;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.catalog.ReadView;
 import io.tapdb.engine.plan.ScanContext;
 import io.tapdb.engine.query.Queries;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Finds the indexes that would serve the costly searches of a collection. Thread-safe. */
+/** Finds a few indexes that would serve the costly searches of a collection. Thread-safe. */
 public final class IndexAdvisor {
   /**
    * An index to create.
@@ -35,7 +35,8 @@ public final class IndexAdvisor {
    * @param savings the work that each search would have been spared. One that needs several indexes
    *     gives each an equal share.
    */
-  public record Advice(NewIndex index, Doc options, Map<CostlySearch, Long> savings) {
+  public record Advice(
+      NewIndex index, Doc options, NewIndex.WriteCost writeCost, Map<CostlySearch, Long> savings) {
     /** The work that all its searches would have been spared. */
     public long saving() {
       return savings.values().stream().mapToLong(Long::longValue).sum();
@@ -45,18 +46,11 @@ public final class IndexAdvisor {
   /**
    * What was found for the searches of a collection.
    *
-   * @param served the searches that its present indexes serve well
+   * @param served the searches that its present indexes serve well, or far better than they did
+   * @param curable those that a further index would serve, whether it is advised or not
    */
-  public record Findings(List<Advice> advice, Set<CostlySearch> served) {}
-
-  private record Choice(WhatIf search, WhatIf.Outcome outcome) {
-    int fields() {
-      return outcome.indexes().stream().mapToInt(index -> index.key().size()).max().orElseThrow();
-    }
-  }
-
-  /** A search shares a longer index if that needs at most so many times the work of its own. */
-  private static final int SHARING_FACTOR = 2;
+  public record Findings(
+      List<Advice> advice, Set<CostlySearch> served, Set<CostlySearch> curable) {}
 
   /** If so many indexes differ only in a field of one embedded document, its names are data. */
   private static final int MIN_NAMES = 5;
@@ -87,7 +81,7 @@ public final class IndexAdvisor {
     try (ReadView view = views.apply(namespace)) {
       CollectionEntry collection = view.find(namespace);
       if (collection == null || collection.isTimeSeries()) {
-        return new Findings(List.of(), Set.of());
+        return new Findings(List.of(), Set.of(), Set.of());
       }
       Consumer<IndexEntry> serves = index -> serving.accept(collection, index);
       List<WhatIf> open = new ArrayList<>();
@@ -103,37 +97,48 @@ public final class IndexAdvisor {
         }
       }
       if (open.isEmpty()) {
-        return new Findings(List.of(), served);
+        return new Findings(List.of(), served, Set.of());
       }
       try (ScanContext context = ScanContext.borrowed(view, collection)) {
         context.operation(operation);
         DocumentSample sample = DocumentSample.ofCollection(context);
-        List<Choice> choices = withWildcards(choices(open, sample, operation), sample, operation);
-        return new Findings(shared(choices, collection, sample, operation), served);
+        Map<WhatIf, Outcome> best = best(open, sample, operation);
+        IndexCover cover =
+            new IndexCover(
+                best,
+                (search, indexes) -> attempt(() -> search.sharing(indexes, sample), operation));
+        Map<WhatIf, Outcome> chosen =
+            cover.choose(searches.stream().mapToLong(CostlySearch::work).sum());
+        open.stream().filter(WhatIf::hasImproved).forEach(each -> served.add(each.search()));
+        Set<CostlySearch> curable = new HashSet<>();
+        best.keySet().forEach(each -> curable.add(each.search()));
+        return new Findings(advice(chosen, sample, context), served, curable);
       }
     }
   }
 
-  private static List<Choice> choices(
+  /** The outcome of each search with the best indexes for it alone, if it has a use for any. */
+  private static Map<WhatIf, Outcome> best(
       List<WhatIf> searches, DocumentSample sample, Operation operation) {
     Map<String, Integer> equalities = new HashMap<>();
     searches.forEach(
         search -> search.equalities().forEach(path -> equalities.merge(path, 1, Integer::sum)));
     KeyProposals proposals = new KeyProposals(sample, equalities);
-    List<Choice> choices = new ArrayList<>();
+    Map<WhatIf, Outcome> best = new LinkedHashMap<>();
     for (WhatIf search : searches) {
       attempt(() -> search.best(proposals, sample), operation)
-          .ifPresent(best -> choices.add(new Choice(search, best)));
+          .ifPresent(own -> best.put(search, own));
     }
-    return choices;
+    useWildcards(best, sample, operation);
+    return best;
   }
 
   /** Replaces many indexes on the fields of one embedded document by a wildcard index. */
-  private static List<Choice> withWildcards(
-      List<Choice> choices, DocumentSample sample, Operation operation) {
+  private static void useWildcards(
+      Map<WhatIf, Outcome> best, DocumentSample sample, Operation operation) {
     Map<String, Set<String>> replaced = new HashMap<>();
-    for (Choice choice : choices) {
-      for (NewIndex own : choice.outcome.indexes()) {
+    for (Outcome outcome : best.values()) {
+      for (NewIndex own : outcome.indexes()) {
         own.asWildcard()
             .ifPresent(
                 wide ->
@@ -142,72 +147,46 @@ public final class IndexAdvisor {
                         .add(own.identity()));
       }
     }
-    List<Choice> all = new ArrayList<>();
-    for (Choice choice : choices) {
-      List<NewIndex> own = choice.outcome.indexes();
-      all.add(
-          own.getFirst()
-              .asWildcard()
-              .filter(wide -> own.size() == 1 && replaced.get(wide.identity()).size() >= MIN_NAMES)
-              .flatMap(
-                  wide ->
-                      attempt(() -> choice.search.with(List.of(wide), List.of(sample)), operation))
-              .filter(outcome -> choice.search.saving(outcome) > 0)
-              .map(outcome -> new Choice(choice.search, outcome))
-              .orElse(choice));
-    }
-    return all;
+    best.replaceAll(
+        (search, own) ->
+            own.indexes()
+                .getFirst()
+                .asWildcard()
+                .filter(wide -> own.indexes().size() == 1)
+                .filter(wide -> replaced.get(wide.identity()).size() >= MIN_NAMES)
+                .flatMap(
+                    wide -> attempt(() -> search.with(List.of(wide), List.of(sample)), operation))
+                .filter(outcome -> search.saving(outcome) > 0)
+                .orElse(own));
   }
 
-  /** The longest keys are taken first, so that the searches with shorter ones can share them. */
-  private static List<Advice> shared(
-      List<Choice> choices,
-      CollectionEntry collection,
-      DocumentSample sample,
-      Operation operation) {
-    choices.sort(Comparator.comparingInt(Choice::fields).reversed());
+  private static List<Advice> advice(
+      Map<WhatIf, Outcome> chosen, DocumentSample sample, ScanContext context) {
     Set<String> names = new HashSet<>();
-    collection.indexes().forEach(index -> names.add(index.name()));
+    context.collection().indexes().forEach(index -> names.add(index.name()));
     Map<String, Advice> advice = new LinkedHashMap<>();
-    for (Choice choice : choices) {
-      List<NewIndex> taken = advice.values().stream().map(Advice::index).toList();
-      WhatIf.Outcome outcome =
-          attempt(() -> sharing(choice, taken, sample), operation).orElse(choice.outcome);
-      long share = choice.search.saving(outcome) / outcome.indexes().size();
-      for (NewIndex index : outcome.indexes()) {
-        advice
-            .computeIfAbsent(
-                index.identity(),
-                unused ->
-                    new Advice(index, index.options(collection, names), new LinkedHashMap<>()))
-            .savings
-            .put(choice.search.search(), share);
-      }
-    }
+    chosen.forEach(
+        (search, outcome) -> {
+          long share = search.saving(outcome) / outcome.indexes().size();
+          for (NewIndex index : outcome.indexes()) {
+            advice
+                .computeIfAbsent(index.identity(), unused -> advice(index, names, sample, context))
+                .savings
+                .put(search.search(), share);
+          }
+        });
     return List.copyOf(advice.values());
   }
 
-  /** The outcome with indexes that have been taken in place of its own, where they do as well. */
-  private static WhatIf.Outcome sharing(
-      Choice choice, List<NewIndex> taken, DocumentSample sample) {
-    WhatIf.Outcome best = choice.outcome;
-    for (NewIndex own : choice.outcome.indexes()) {
-      for (NewIndex longer : taken.stream().filter(each -> each.beginsWith(own)).toList()) {
-        List<NewIndex> indexes =
-            best.indexes().stream()
-                .map(each -> each.equals(own) ? longer : each)
-                .distinct()
-                .toList();
-        WhatIf.Outcome other = choice.search.with(indexes, List.of(sample));
-        if (other != null && other.work() <= SHARING_FACTOR * choice.outcome.work()) {
-          // this estimate has seen fewer documents
-          other =
-              new WhatIf.Outcome(other.indexes(), Math.max(other.work(), choice.outcome.work()));
-          best = choice.search.saving(other) > 0 ? other : best;
-        }
-      }
+  private static Advice advice(
+      NewIndex index, Set<String> names, DocumentSample sample, ScanContext lender) {
+    try (ScanContext context = lender.lend()) {
+      return new Advice(
+          index,
+          index.options(context.collection(), names),
+          index.writeCost(WhatIf.imaginedTable(0), sample, context),
+          new LinkedHashMap<>());
     }
-    return best;
   }
 
   /**

@@ -6,6 +6,8 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.FieldPath;
+import io.tapdb.document.bson.Numbers;
+import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.IndexEntry;
@@ -14,10 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** An ordinary index that a collection does not have. */
 public record NewIndex(Namespace namespace, Doc key, Collation collation) {
+  /** What an index adds to the insert or the delete of an average document. */
+  public record WriteCost(double keys, long bytes) {}
+
   /** Equal for the same index of a collection. */
   String identity() {
     return key + " " + collation;
@@ -57,11 +63,32 @@ public record NewIndex(Namespace namespace, Doc key, Collation collation) {
     return Optional.of(new NewIndex(namespace, wider.build(), collation));
   }
 
-  /** The same index of a collection, even if it is hidden or still being built. */
-  Optional<IndexEntry> in(CollectionEntry collection) {
-    return collection.indexesOn(key).stream()
+  /**
+   * The same index of a collection or a twin, even if it is hidden or still being built.
+   *
+   * @param hasDirection the paths that a twin has all in the same direction, or all in the other
+   */
+  Optional<IndexEntry> in(CollectionEntry collection, Predicate<String> hasDirection) {
+    return collection.shownIndexes().stream()
         .filter(each -> each.collation().equals(collation) && !each.isPartial() && !each.sparse())
+        .filter(each -> isTwin(each.keyPattern(), hasDirection))
         .findFirst();
+  }
+
+  private boolean isTwin(Doc other, Predicate<String> hasDirection) {
+    return new NewIndex(namespace, other, collation).paths().equals(paths())
+        && other.values().stream().allMatch(Value::isNumber)
+        && paths().stream()
+                .filter(hasDirection)
+                .map(path -> Numbers.toDouble(other.get(path)) * key.get(path).int32() > 0)
+                .distinct()
+                .count()
+            <= 1;
+  }
+
+  /** The keys that it would have for a document, on average in a sample. */
+  WriteCost writeCost(int table, DocumentSample sample, ScanContext context) {
+    return new SampleKeys(empty(table), sample, context).writeCost();
   }
 
   /**
@@ -70,6 +97,12 @@ public record NewIndex(Namespace namespace, Doc key, Collation collation) {
    * @throws TapdbException if a document of the sample cannot be in it
    */
   IndexEntry imagined(int table, DocumentSample sample, ScanContext context) {
+    IndexEntry empty = empty(table);
+    long multikey = new SampleKeys(empty, sample, context).multikey();
+    return new IndexEntry(empty.definition(), table, false, multikey);
+  }
+
+  private IndexEntry empty(int table) {
     Doc spec =
         new DocWriter()
             .put("v", 2)
@@ -77,9 +110,7 @@ public record NewIndex(Namespace namespace, Doc key, Collation collation) {
             .put("name", "imagined " + table)
             .put(Collation.FIELD, collation.stored())
             .build();
-    IndexEntry empty = IndexEntry.of(spec, table, false);
-    long multikey = new SampleKeys(empty, sample, context).multikey();
-    return new IndexEntry(empty.definition(), table, false, multikey);
+    return IndexEntry.of(spec, table, false);
   }
 
   /**

@@ -39,6 +39,7 @@ final class SampleKeys implements KeyMeter {
   private final List<IndexKeys.Key> keys = new ArrayList<>();
   private final ScanContext context;
   private final double weight;
+  private final int taken;
   private long multikey;
   private long bytes;
 
@@ -51,14 +52,15 @@ final class SampleKeys implements KeyMeter {
   SampleKeys(IndexEntry index, DocumentSample sample, ScanContext context) {
     this.context = context;
     List<Doc> documents = sample.documents();
-    int taken = 0;
-    while (taken < documents.size() && bytes < ENOUGH_BYTES) {
-      IndexKeys more = index.keysOf(documents.get(taken++), this);
+    int next = 0;
+    while (next < documents.size() && bytes < ENOUGH_BYTES) {
+      IndexKeys more = index.keysOf(documents.get(next++), this);
       multikey |= more.multikey();
       keys.addAll(more.keys());
     }
     keys.sort(ORDER);
-    this.weight = sample.weight() * documents.size() / Math.max(1, taken);
+    this.taken = Math.max(1, next);
+    this.weight = sample.weight() * documents.size() / taken;
   }
 
   @Override
@@ -73,6 +75,12 @@ final class SampleKeys implements KeyMeter {
   @Override
   public WorkMeter work() {
     return context.operation().meter();
+  }
+
+  /** The keys to one decimal, and their bytes with the ids of their records. */
+  NewIndex.WriteCost writeCost() {
+    long all = keys.stream().mapToLong(key -> (long) key.bytes().length + Long.BYTES).sum();
+    return new NewIndex.WriteCost(Math.round(10.0 * keys.size() / taken) / 10.0, all / taken);
   }
 
   /** The bits of the fields that have arrays. */

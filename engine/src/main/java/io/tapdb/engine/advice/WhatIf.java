@@ -38,6 +38,9 @@ final class WhatIf {
   /** The present plans are not tried for more rows than this. */
   private static final int MAX_TRIED = 50_000;
 
+  /** Nor for more than this, to see whether they do better than when the search was recorded. */
+  private static final int MAX_REMEASURED = 10_000;
+
   /** A less usual proposal has to need less than this share of the work. */
   private static final double CLEARLY_LESS = 0.7;
 
@@ -49,6 +52,13 @@ final class WhatIf {
   private final SearchExample example;
   private final ParsedQuery query;
   private final Consumer<IndexEntry> serving;
+  private double presentWork;
+
+  /** The first field of the index from which the second sample comes, or null. */
+  private String sampledField;
+
+  private double weight;
+  private double weightInIndex;
 
   /**
    * Parses the example of a search.
@@ -69,6 +79,7 @@ final class WhatIf {
     this.example = SearchExample.of(search);
     this.collection = view.find(example.request().namespace());
     this.query = example.parse(queries, operation);
+    this.presentWork = (double) example.work();
   }
 
   CostlySearch search() {
@@ -82,9 +93,33 @@ final class WhatIf {
     }
   }
 
-  /** Whether no index could be much better than those that the collection has by now. */
+  /**
+   * Whether no index could be much better than those that the collection has by now. If one could,
+   * this measures the {@link #presentWork}.
+   */
   boolean isServed() {
-    return isServed(leastWork());
+    if (isServed(leastWork())) {
+      return true;
+    }
+    long rows = example.work() / SearchExample.MIN_GAIN / SearchExample.WORK_PER_ROW;
+    presentPlan(Math.min(MAX_REMEASURED, rows))
+        .ifPresent(plan -> presentWork = (double) SearchExample.WORK_PER_ROW * plan.examined());
+    return false;
+  }
+
+  /** The work of one run when it was recorded. */
+  long recordedWork() {
+    return example.work();
+  }
+
+  /** The same, unless it has become far less. */
+  double presentWork() {
+    return presentWork;
+  }
+
+  /** Whether an index that has come since has cut its work, as far as advice would have to. */
+  boolean hasImproved() {
+    return presentWork < (double) example.work();
   }
 
   private double leastWork() {
@@ -93,11 +128,16 @@ final class WhatIf {
 
   /** Tries the present plans for little more work than a new index would need. */
   private boolean isServed(double newWork) {
-    long rows = (long) Math.min(MAX_TRIED, SearchExample.MIN_GAIN * newWork / 2);
+    return presentPlan((long) Math.min(MAX_TRIED, SearchExample.MIN_GAIN * newWork / 2))
+        .isPresent();
+  }
+
+  private Optional<PlanTrial.Finished> presentPlan(long rows) {
     try (ScanContext context = context(collection)) {
-      Optional<Candidate> good = PlanTrial.of(context).cheapestWithin(candidates(context), rows);
-      good.ifPresent(plan -> noteIndexes(plan.rows()));
-      return good.isPresent();
+      Optional<PlanTrial.Finished> good =
+          PlanTrial.of(context).cheapestWithin(candidates(context), rows);
+      good.ifPresent(finished -> noteIndexes(finished.plan().rows()));
+      return good;
     }
   }
 
@@ -131,9 +171,27 @@ final class WhatIf {
 
   /** An index that has been created as advised is not spare, even if no trial ends soon with it. */
   private boolean isMissing(NewIndex index) {
-    Optional<IndexEntry> present = index.in(collection);
+    Optional<IndexEntry> present = index.in(collection, this::hasDirection);
     present.ifPresent(serving);
     return present.isEmpty();
+  }
+
+  /** Whether it matters to the search in which direction an index has a field. */
+  private boolean hasDirection(String path) {
+    return example.onePerValue() != null || example.request().sort().has(path);
+  }
+
+  /** The outcome with indexes that were proposed for other searches; null if it reads none. */
+  Outcome sharing(List<NewIndex> indexes, DocumentSample sample) {
+    try (ScanContext context = context(collection)) {
+      return with(indexes, samples(sample, context));
+    }
+  }
+
+  /** The work that a scan of an index can have although the last samples show none. */
+  double unseenWork(NewIndex index) {
+    boolean isWithin = index.paths().getFirst().equals(sampledField);
+    return SearchExample.WORK_PER_ROW * (isWithin ? Math.min(weight, weightInIndex) : weight);
   }
 
   /**
@@ -146,9 +204,14 @@ final class WhatIf {
       step = fetch.input();
     }
     long documents = example.work() / SearchExample.WORK_PER_ROW;
-    return step instanceof IndexScan scan
-        ? List.of(ofCollection, DocumentSample.ofScan(scan, documents, context))
-        : List.of(ofCollection);
+    weight = ofCollection.weight();
+    if (!(step instanceof IndexScan scan)) {
+      return List.of(ofCollection);
+    }
+    DocumentSample ofScan = DocumentSample.ofScan(scan, documents, context);
+    sampledField = scan.index().fields().getFirst().path().text();
+    weightInIndex = ofScan.weight();
+    return List.of(ofCollection, ofScan);
   }
 
   /**
@@ -160,7 +223,7 @@ final class WhatIf {
     Map<Integer, NewIndex> byTable = new HashMap<>();
     List<IndexEntry> all = new ArrayList<>(collection.indexes());
     for (NewIndex index : indexes) {
-      int table = Tables.id(Tables.IN_MEMORY - 1 - byTable.size(), Tables.RANGE);
+      int table = imaginedTable(byTable.size());
       byTable.put(table, index);
       try (ScanContext context = context(collection)) {
         all.add(index.imagined(table, samples.getFirst(), context));
@@ -186,6 +249,10 @@ final class WhatIf {
           .min(Comparator.comparingDouble(Outcome::work))
           .orElse(null);
     }
+  }
+
+  static int imaginedTable(int number) {
+    return Tables.id(Tables.IN_MEMORY - 1 - number, Tables.RANGE);
   }
 
   /** Of the present plans that a limit ends; 0 if there is none. */
@@ -225,13 +292,17 @@ final class WhatIf {
     return new Outcome(read, Math.max(work, leastWork()));
   }
 
-  /** The work that all runs of the search would have been spared; 0 if that is too little. */
+  /**
+   * The work that all runs of the search would have been spared, beside the present indexes; 0 if
+   * that is too little.
+   */
   long saving(Outcome outcome) {
     double left =
         Math.max(
             search.work() * outcome.work / example.work(),
             (double) SearchExample.WORK_PER_ROW * search.found());
-    return search.work() > SearchExample.MIN_GAIN * left ? search.work() - Math.round(left) : 0;
+    double now = search.work() * presentWork / example.work();
+    return now > SearchExample.MIN_GAIN * left ? Math.round(now) - Math.round(left) : 0;
   }
 
   /**

@@ -27,6 +27,9 @@ public record PlanTrial(ScanContext context, boolean expectsLimit, boolean compa
 
   private static final int GROWTH = 4;
 
+  /** A plan that has come to its end, after so many keys or documents of a scan. */
+  public record Finished(Candidate plan, long examined) {}
+
   /** The trial with which a query begins. */
   public static PlanTrial of(ScanContext context) {
     return new PlanTrial(context, true, true);
@@ -39,8 +42,9 @@ public record PlanTrial(ScanContext context, boolean expectsLimit, boolean compa
   }
 
   /** The cheapest plan, unless it examines more than about so many keys with their documents. */
-  public Optional<Candidate> cheapestWithin(List<Candidate> plans, long keys) {
-    return winner(rounds(plans, 0, CostModel.ofReading(keys, keys))).map(Outcome::candidate);
+  public Optional<Finished> cheapestWithin(List<Candidate> plans, long keys) {
+    return winner(rounds(plans, 0, CostModel.ofReading(keys, keys)))
+        .map(best -> new Finished(best.candidate(), best.examined()));
   }
 
   /** The winner of one round, if there is one. */

@@ -30,7 +30,15 @@ interface Replies {
   };
   queries: {
     shapes: Shape[];
-    create: { ns: string; command: string; workSaved: number; work: number; shapes: string[] }[];
+    create: {
+      ns: string;
+      command: string;
+      workSaved: number;
+      work: number;
+      shapes: string[];
+      keysPerDocument?: number;
+      bytesPerDocument?: number;
+    }[];
     drop: { ns: string; name: string; reason: string; since?: number; coveredBy?: string; command: string }[];
     members: { host: string; shapesSince?: number }[];
     warnings: string[];

@@ -49,10 +49,12 @@
       `   work ${work}, executions ${execCount}, ${Math.round(Number(totalExecMicros) / 1000)} ms`,
       ...(explanation ? [`   ${explanation}`] : []),
     ];
+    const writeCost = ({ keysPerDocument: keys, bytesPerDocument: bytes }) =>
+      keys === undefined ? [] : [`// costs each insert ${keys} ${Number(keys) === 1 ? 'key' : 'keys'}, ${bytes} bytes`];
     const why = (one) => (one.reason === 'unused' ? `unused since ${one.since.toISOString()}` : `covered by ${one.coveredBy}`);
     return [
       ...section('Costliest shapes (work: keys and documents examined)', shapes.flatMap(shapeLines)),
-      ...section('Indexes to create', create.flatMap((one) => [`// saves ${one.workSaved} of the work of ${one.shapes.map(number).join(', ')}`, one.command])),
+      ...section('Indexes to create', create.flatMap((one) => [`// saves ${one.workSaved} of the work of ${one.shapes.map(number).join(', ')}`, ...writeCost(one), one.command])),
       ...(create.length === 0 ? ['', 'There is no index to create.'] : []),
       ...section('Indexes that can go', drop.flatMap((one) => [`// ${why(one)}`, one.command])),
       ...section('Warnings', warnings),

@@ -54,11 +54,12 @@ const shapes = (rows) =>
 
 /** @param {Replies["queries"]["create"][0]} advice */
 function toCreate(advice) {
-  const { work } = advice;
+  const { work, keysPerDocument: keys } = advice;
   const saving = joined(
     `would have saved examining ${compact(advice.workSaved)} keys and documents`,
     work > 0 &&
       `${percent(Math.floor(Math.min(100, (100 * advice.workSaved) / work)))} of the work of ${plural(advice.shapes.length, "shape")}`,
+    keys !== undefined && `costs each insert ${keys} ${keys === 1 ? "key" : "keys"}, ${advice.bytesPerDocument} bytes`,
   );
   return h(
     "li.card.stack",
