@@ -107,7 +107,7 @@ class IndexAdviceTest {
     for (int form = 0; form < 32; form++) {
       StringBuilder filter = new StringBuilder("deletedAt: null, org: " + form % orgs);
       for (int field = 0; field < optional.size(); field++) {
-        filter.append((form >> field & 1) == 0 ? "" : ", " + optional.get(field) + ": 1");
+        filter.append(((form >> field) & 1) == 0 ? "" : ", " + optional.get(field) + ": 1");
       }
       String order = form < 16 ? "changed" : "_id";
       work +=

@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
  */
 final class IndexCover {
   /** So many proposals compete in a round: those that save most for their own search. */
-  private static final int COMPETING = 16;
+  private static final int COMPETING = 8;
 
   /** After so many estimates, a search shares only indexes that begin like its own. */
   private static final int MAX_ESTIMATES = 2000;
