@@ -166,6 +166,21 @@ class UndoCommandTest {
   }
 
   @Test
+  void soIsOneThatIsLargeEnoughToBeStaged() {
+    node.fill("large", 1, 1000, "price: #, text: '" + "x".repeat(700) + "'");
+    String right = set.all("large").toString();
+    String in =
+        ", lsid: {id: {$uuid: '00000000-0000-4000-8000-000000000001'}}, txnNumber: {$numberLong: '1'}, autocommit: false}";
+    node.ok(
+        "{update: 'large', updates: [{q: {}, u: {$set: {price: 0}}, multi: true}], startTransaction: true"
+            + in);
+    node.ok("admin", "{commitTransaction: 1" + in);
+
+    assertCounts(set.undoNewest(), 1000, 0);
+    assertThat(set.all("large").toString()).isEqualTo(right);
+  }
+
+  @Test
   void whatAWrongIndexHasExpiredComesBack() {
     set.updateMany("{}", "{$currentDate: {seen: true}}");
     node.ok(

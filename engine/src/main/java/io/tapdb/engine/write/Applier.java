@@ -74,7 +74,7 @@ final class Applier {
       memory.passedOver(write.passedOver());
     }
     images.applied(opTime, write.collection(), write.before());
-    undo.written(write.collection(), write.before(), write.after(), opTime);
+    undo.written(write.collection(), write.before(), write.after(), write.backPatch(), opTime);
     searchRows.written(write.collection(), write.recordId(), opTime);
     store.ages().written(table, write.recordId(), write.insertTime(opTime), opTime);
     store.count(table, write.countChange(), write.bytesChange(), write.recordId(), images.number());

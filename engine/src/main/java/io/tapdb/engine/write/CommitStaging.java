@@ -3,6 +3,7 @@ package io.tapdb.engine.write;
 
 import io.tapdb.engine.store.StagedVersion;
 import io.tapdb.engine.store.VersionStore;
+import io.tapdb.engine.undo.log.UndoLog;
 import io.tapdb.oplog.OpTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class CommitStaging {
   }
 
   /** Stages the next slice; false if there is none, or no room for it. */
-  boolean advance(VersionStore store) {
+  boolean advance(VersionStore store, UndoLog undo) {
     if (next == 0) {
       StagedVersion.makeRoom(store, plan.bytesToStage());
     }
@@ -55,20 +56,20 @@ final class CommitStaging {
       if (plan.steps().get(next) instanceof WritePlan.DocumentStep step
           && bytesOf(step.write()) > 0) {
         left -= bytesOf(step.write());
-        stage(step.write(), store);
+        stage(step.write(), store, undo);
       }
     }
     return true;
   }
 
-  private static void stage(DocumentWrite write, VersionStore store) {
+  private static void stage(DocumentWrite write, VersionStore store, UndoLog undo) {
     List<StagedVersion> all = new ArrayList<>(1 + write.keys().size());
     int table = write.collection().recordTable();
     all.add(StagedVersion.ofRecord(store, table, write.recordId(), write.after()));
     for (KeyChange key : write.keys()) {
       all.add(StagedVersion.of(store, key.table(), key.key(), key.value()));
     }
-    write.staged(all);
+    write.staged(all, undo.prepare(write.before(), write.after()));
   }
 
   /**

@@ -44,6 +44,7 @@ final class DocumentWrite {
   private ParsedLogEntry passedOver;
   private long insertTime;
   private List<StagedVersion> staged;
+  private byte[] backPatch;
 
   private DocumentWrite(
       CollectionEntry collection,
@@ -193,8 +194,14 @@ final class DocumentWrite {
     return staged;
   }
 
-  void staged(List<StagedVersion> versions) {
+  /** What undo keeps of a staged update; otherwise null. */
+  byte[] backPatch() {
+    return backPatch;
+  }
+
+  void staged(List<StagedVersion> versions, byte[] forUndo) {
     staged = versions;
+    backPatch = forUndo;
   }
 
   boolean needsNewFormat() {

@@ -65,7 +65,7 @@ final class WriteProcessor {
     } else if (!admission.open(job)) {
       job.failed(WriteGate.replacedError());
     } else if (!waiting.awaitsFlush(job)) {
-      if (!job.outdated && job.staging != null && job.staging.advance(store)) {
+      if (!job.outdated && job.staging != null && job.staging.advance(store, lane.undo())) {
         requeue(job);
       } else if (job.outdated
           || conflicts.hasConflict(job.planned.writes(), catalogs.newest(), job.reservation)) {

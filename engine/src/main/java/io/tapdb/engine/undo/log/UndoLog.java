@@ -154,9 +154,22 @@ public final class UndoLog {
     isInGroup = inGroup;
   }
 
-  /** Takes a change of a document; one of its versions may be null. */
+  /** Computes the costly part of an update for {@link #written}; null for any other change. */
+  public byte @Nullable [] prepare(@Nullable Doc before, @Nullable Doc after) {
+    return isOn() && before != null && after != null ? old(before, after) : null;
+  }
+
+  /**
+   * Takes a change of a document; one of its versions may be null.
+   *
+   * @param prepared what {@link #prepare} has returned for it, or null
+   */
   public void written(
-      CollectionEntry collection, @Nullable Doc before, @Nullable Doc after, OpTime opTime) {
+      CollectionEntry collection,
+      @Nullable Doc before,
+      @Nullable Doc after,
+      byte @Nullable [] prepared,
+      OpTime opTime) {
     if (!concerns(collection.namespace()) || (before == null && after == null)) {
       return;
     }
@@ -179,7 +192,7 @@ public final class UndoLog {
             by == null || !isKept ? 0 : by.statement(),
             isKept ? kind : null,
             isKept ? requireNonNull(after == null ? before : after).get("_id") : Value.MISSING,
-            isKept ? old(before, after) : NOTHING),
+            !isKept ? NOTHING : prepared == null ? old(before, after) : prepared),
         opTime);
   }
 
