@@ -34,7 +34,10 @@ record LongRun(int requests, long work, long least, int plans) {
     }
     server.forgetPlans();
     List<Alone> costliest =
-        all.stream().sorted(Comparator.comparing(Alone::work).reversed()).limit(TEACHING).toList();
+        all.stream()
+            .sorted(Comparator.comparingLong(Alone::work).reversed())
+            .limit(TEACHING)
+            .toList();
     for (Alone each : costliest) {
       server.run(each.request);
       all.remove(each);

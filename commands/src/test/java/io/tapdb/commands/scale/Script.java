@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
  */
 final class Script {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-  private static final String SESSION = "{id: {$uuid: '00000001-0000-4000-8000-%012d'}}";
   private static final int MAX_WAIT_MILLIS = 5000;
 
   private final Tenants tenants;
@@ -71,7 +70,9 @@ final class Script {
   /** Prepares another pass through the rows. */
   void beginRound(int round) {
     words.put("ROUND", Integer.toString(round));
-    words.put("LSID", String.format(Locale.ROOT, SESSION, round));
+    words.put(
+        "LSID",
+        String.format(Locale.ROOT, "{id: {$uuid: '00000001-0000-4000-8000-%012d'}}", round));
     // a search in the oplog reads up to 64 KiB from a mark; this puts one at the same place on all
     tenants.node().ok("padding", "{insert: 'c', documents: [{a: '" + "x".repeat(70_000) + "'}]}");
   }
