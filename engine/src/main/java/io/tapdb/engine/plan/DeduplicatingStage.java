@@ -35,6 +35,11 @@ public record DeduplicatingStage(PlanNode input, Filter filter, boolean stays) i
   }
 
   @Override
+  public boolean passesRowsOn() {
+    return true;
+  }
+
+  @Override
   public Stage open(ScanContext context) {
     return new Running(context);
   }

@@ -70,12 +70,16 @@ public record Fetch(PlanNode input, Filter filter) implements PlanNode {
   @Override
   public Stage open(ScanContext context) {
     return new Stage(this, List.of(input.open(context))) {
+      private final FetchWindow window =
+          new FetchWindow(context, stats, rows -> context.readEarly(input().nextRecords(rows)));
+
       @Override
       protected boolean advance(Row row) {
         while (input().next(row)) {
+          window.step();
           if (row.document == null) {
             stats.docsExamined++;
-            row.document = context.document(row.recordId);
+            row.document = context.document(row.recordId, window);
           }
           if (row.document != null && matches(row.document)) {
             return true;

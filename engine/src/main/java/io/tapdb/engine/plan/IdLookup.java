@@ -10,6 +10,7 @@ import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.catalog.IndexEntry;
 import io.tapdb.engine.store.Tables;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Finds documents by the values of their {@code _id}: the fastest plan.
@@ -44,18 +45,37 @@ public record IdLookup(IndexEntry index, List<Value> ids, Filter filter) impleme
   private static final class Lookup extends Stage {
     private final IdLookup node;
     private final ScanContext context;
+    private final FetchWindow window;
     private int at;
 
     Lookup(IdLookup node, ScanContext context) {
       super(node, List.of());
       this.node = node;
       this.context = context;
+      this.window = new FetchWindow(context, stats, this::readEarly);
+    }
+
+    /** First all entries of the index, and then all documents. */
+    private void readEarly(int rows) {
+      int table = node.index.table();
+      List<byte[]> keys =
+          node.ids.subList(at, Math.min(at + rows, node.ids.size())).stream()
+              .map(KeyWriter::keyOf)
+              .toList();
+      context.readEarly(table, keys);
+      context.readEarly(
+          keys.stream()
+              .map(key -> context.get(table, key))
+              .filter(Objects::nonNull)
+              .map(entry -> Tables.recordId(entry, 0))
+              .toList());
     }
 
     @Override
     protected boolean advance(Row row) {
       while (at < node.ids.size()) {
         context.tick();
+        window.step();
         byte[] key = KeyWriter.keyOf(node.ids.get(at++));
         int table = node.index.table();
         byte[] entry = context.get(table, key);
@@ -69,7 +89,8 @@ public record IdLookup(IndexEntry index, List<Value> ids, Filter filter) impleme
 
     private boolean take(Row row, long recordId) {
       stats.docsExamined++;
-      Doc document = context.document(recordId);
+      Doc document =
+          at < node.ids.size() ? context.document(recordId, window) : context.document(recordId);
       if (document == null || (node.filter != null && !node.filter.matches(document))) {
         return false;
       }

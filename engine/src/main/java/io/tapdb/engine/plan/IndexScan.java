@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.plan;
 
+import io.tapdb.document.WouldBlock;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -11,12 +12,16 @@ import io.tapdb.engine.index.IndexField;
 import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Reads the keys of an index that are within its bounds and pass its filter, in key order. */
 public final class IndexScan implements PlanNode {
+  /** A look at the next rows ends after so many keys for each. */
+  private static final int KEYS_PER_GUESS = 8;
+
   private final IndexEntry index;
   private final IndexBounds bounds;
   private final boolean backward;
@@ -180,6 +185,24 @@ public final class IndexScan implements PlanNode {
         }
       }
       return false;
+    }
+
+    /** A second scan runs ahead, so that this one keeps its place whatever snapshot comes next. */
+    @Override
+    protected List<Long> nextRecords(int rows) {
+      List<Long> found = new ArrayList<>(rows);
+      Row row = new Row();
+      try (ScanContext lent = context.lend();
+          Scan ahead = new Scan(lent)) {
+        ahead.walk.follow(walk);
+        lent.after((long) KEYS_PER_GUESS * rows, WouldBlock.RAISE);
+        while (found.size() < rows && ahead.advance(row)) {
+          found.add(row.recordId);
+        }
+      } catch (WouldBlock farEnough) {
+        // the next rows lie far apart
+      }
+      return found;
     }
 
     private void read(Row row) {

@@ -48,6 +48,12 @@ final class KeyWalk {
     this.stats = stats;
   }
 
+  /** Goes on from where another walk over the same bounds is. */
+  void follow(KeyWalk other) {
+    position = other.position;
+    last = other.last;
+  }
+
   /** Moves to the next key; false at the end. Each key and each empty range counts as a row. */
   boolean next() {
     context.tick();

@@ -28,6 +28,7 @@ public record LimitRows(PlanNode input, long count) implements PlanNode {
 
       @Override
       protected boolean advance(Row row) {
+        context.wantRows(left);
         if (left == 0 || !input().next(row)) {
           return false;
         }

@@ -24,6 +24,11 @@ public record NewestVersions(PlanNode input, Filter filter, SortPattern sort) im
   }
 
   @Override
+  public boolean passesRowsOn() {
+    return true;
+  }
+
+  @Override
   public Stage open(ScanContext context) {
     return new Stage(this, List.of(input.open(context))) {
       @Override

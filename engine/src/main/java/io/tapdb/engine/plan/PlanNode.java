@@ -67,6 +67,11 @@ public interface PlanNode {
     return inputs.isEmpty() || (inputs.size() == 1 && inputs.getFirst().keepsPlaces());
   }
 
+  /** Whether it returns the rows of its one input as they come, perhaps without some of them. */
+  default boolean passesRowsOn() {
+    return false;
+  }
+
   /** Opens the step for execution. */
   Stage open(ScanContext context);
 

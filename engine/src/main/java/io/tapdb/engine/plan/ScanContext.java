@@ -14,6 +14,7 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.SeriesCursor;
 import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.Tables;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +51,7 @@ public class ScanContext implements AutoCloseable {
   private int number;
   private long keptUntil;
   private long rows;
+  private long wantedRows = Long.MAX_VALUE;
   private long alarmAt;
   private Runnable alarm;
   private QueryMemory memory;
@@ -91,6 +93,8 @@ public class ScanContext implements AutoCloseable {
     other.present = present;
     other.operation = operation;
     other.memory = memory();
+    // a trial may end at any row
+    other.wantedRows = 1;
     return other;
   }
 
@@ -244,6 +248,36 @@ public class ScanContext implements AutoCloseable {
   public Doc document(long recordId) {
     number();
     return documentIn(view, recordId);
+  }
+
+  /** The same for a stage that knows what it will read next. */
+  Doc document(long recordId, FetchWindow window) {
+    number();
+    Snapshot snapshot = view.snapshot();
+    snapshot.beforeSlowRead(window);
+    try {
+      return documentIn(view, recordId);
+    } finally {
+      snapshot.beforeSlowRead(null);
+    }
+  }
+
+  /** See {@link Snapshot#readEarly}. */
+  void readEarly(List<Long> recordIds) {
+    readEarly(collection.recordTable(), recordIds.stream().map(Tables::recordKey).toList());
+  }
+
+  void readEarly(int table, List<byte[]> keys) {
+    view.snapshot().readEarly(table, keys);
+  }
+
+  /** Notes how many more rows the stages that run now will be asked for, at most. */
+  void wantRows(long count) {
+    wantedRows = count;
+  }
+
+  long wantedRows() {
+    return wantedRows;
   }
 
   /** Whether an older snapshot is pinned because documents have moved in the newest. */

@@ -22,6 +22,11 @@ public record SkipRows(PlanNode input, long count) implements PlanNode {
   }
 
   @Override
+  public boolean passesRowsOn() {
+    return true;
+  }
+
+  @Override
   public Stage open(ScanContext context) {
     return new Stage(this, List.of(input.open(context))) {
       private long left = count;

@@ -44,9 +44,12 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
                 pattern, limit, memory.bytes(), memory.spill(), context.operation()));
     try {
       Row each = new Row();
+      long wanted = context.wantedRows();
+      context.wantRows(Long.MAX_VALUE);
       while (rows.next(each)) {
         add.accept(each, sorter);
       }
+      context.wantRows(wanted);
       rows.detach();
       return sorter.sorted();
     } catch (RuntimeException | StackOverflowError failed) {

@@ -62,6 +62,14 @@ public abstract class Stage implements AutoCloseable {
 
   protected abstract boolean advance(Row row);
 
+  /**
+   * The record ids of at most so many of the next rows, as far as it can tell without reading
+   * documents. It is only a guess, and neither moves the stage nor counts as its work.
+   */
+  protected List<Long> nextRecords(int rows) {
+    return inputs.size() == 1 && node.passesRowsOn() ? input().nextRecords(rows) : List.of();
+  }
+
   protected final Stage input() {
     return inputs.getFirst();
   }

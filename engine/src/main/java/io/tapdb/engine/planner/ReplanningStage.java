@@ -82,6 +82,11 @@ final class ReplanningStage implements PlanNode {
   }
 
   @Override
+  public boolean passesRowsOn() {
+    return true;
+  }
+
+  @Override
   public Stage open(ScanContext context) {
     return new Running(context);
   }

@@ -2,13 +2,17 @@
 package io.tapdb.engine.store;
 
 import io.tapdb.document.WouldBlock;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * The stable store of one view, read through the {@link RecordCache}. Used by one thread, and by
- * the prefetchers of its scans.
+ * the prefetchers of its scans and its {@link EarlyRead}s.
  */
 final class CachedBase implements RecordCache.Source {
   /** A reader that must not wait takes only so many values from the memory engine. */
@@ -24,6 +28,12 @@ final class CachedBase implements RecordCache.Source {
 
   /** Of the time series collection that was read last. */
   private SeriesRecords measurements;
+
+  /** Runs before the next lookup that has to wait for a slow disk; or null. */
+  private Runnable beforeSlowRead;
+
+  /** By table and key, the last lookups that were begun early; null before the first. */
+  private Map<Integer, Map<ByteBuffer, EarlyRead>> early;
 
   CachedBase(VersionStore store, View view) {
     this.store = store;
@@ -57,9 +67,47 @@ final class CachedBase implements RecordCache.Source {
   /** The value of the key, or null; see {@link RecordCache#get}. */
   byte[] get(int table, byte[] key, long upTo) {
     if (isCacheable(table)) {
-      return store.cache().get(this, table, key, upTo);
+      byte[] value = early == null ? EarlyRead.LEFT : takeEarly(table, key);
+      return value != EarlyRead.LEFT ? value : store.cache().get(this, table, key, upTo);
     }
     return Tables.isSeriesRecords(table) ? measurement(table, key) : read(table, key);
+  }
+
+  void beforeSlowRead(Runnable once) {
+    beforeSlowRead = once;
+  }
+
+  /** Begins the lookups of those keys that are not cached, as far as threads are free. */
+  void readEarly(int table, List<byte[]> keys, long upTo) {
+    CollectionTotals totals = totals(table);
+    if (!isCacheable(table) || totals.bytes() > totals.records() * WouldBlock.SHORT_BYTES) {
+      return;
+    }
+    early = early == null ? new HashMap<>() : early;
+    Map<ByteBuffer, EarlyRead> begun = new HashMap<>();
+    early.put(table, begun);
+    for (byte[] key : keys) {
+      if (!store.cache().has(table, key, upTo)) {
+        EarlyRead read = new EarlyRead(store.cache(), this, view.base(), table, key);
+        if (!view.base().tryReadBeside(read)) {
+          return;
+        }
+        begun.put(ByteBuffer.wrap(key), read);
+      }
+    }
+  }
+
+  /** An entry of an index is asked for twice: to begin its record early, and in its turn. */
+  private byte[] takeEarly(int table, byte[] key) {
+    Map<ByteBuffer, EarlyRead> begun = early.get(table);
+    EarlyRead read = begun == null ? null : begun.get(ByteBuffer.wrap(key));
+    if (read == null) {
+      return EarlyRead.LEFT;
+    }
+    if (Tables.kind(table) == Tables.RECORDS) {
+      begun.remove(ByteBuffer.wrap(key));
+    }
+    return read.await();
   }
 
   /** Iterates over a range of a table through that cache; see {@link RecordCache#scan}. */
@@ -122,6 +170,11 @@ final class CachedBase implements RecordCache.Source {
 
   @Override
   public byte[] read(int table, byte[] key) {
+    if (beforeSlowRead != null && !memoryOnly && isCacheable(table) && view.base().isSlow()) {
+      Runnable once = beforeSlowRead;
+      beforeSlowRead = null;
+      once.run();
+    }
     if (!memoryOnly || Tables.isInMemory(table)) {
       return view.base().get(table, key);
     }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A stable store on the heap for simulations and tests: each flush creates a new immutable state,
@@ -25,6 +27,8 @@ public final class HeapStableStore implements StableStore {
   private volatile State state = new State(OpTime.NULL, Map.of());
   private boolean full;
   private boolean broken;
+  private Executor beside;
+  private final LongAdder slowLookups = new LongAdder();
   private int maxKeyLength = Integer.MAX_VALUE;
   private final Map<Long, Checkpoint> checkpoints = new TreeMap<>();
 
@@ -55,6 +59,16 @@ public final class HeapStableStore implements StableStore {
     maxKeyLength = bytes;
   }
 
+  /** Makes its next snapshots slow, and has them pass the reads for other threads to that. */
+  public void slow(Executor otherThreads) {
+    beside = otherThreads;
+  }
+
+  /** How many keys have been looked up in slow snapshots. */
+  public long slowLookups() {
+    return slowLookups.sum();
+  }
+
   @Override
   public OpTime flushed() {
     return state.flushed();
@@ -62,7 +76,7 @@ public final class HeapStableStore implements StableStore {
 
   @Override
   public StableSnapshot snapshot() {
-    return new Frozen(state, maxKeyLength);
+    return new Frozen(state, maxKeyLength, beside, slowLookups);
   }
 
   @Override
@@ -171,7 +185,8 @@ public final class HeapStableStore implements StableStore {
   @Override
   public void close() {}
 
-  private record Frozen(State state, int maxKeyLength) implements StableSnapshot {
+  private record Frozen(State state, int maxKeyLength, Executor beside, LongAdder slowLookups)
+      implements StableSnapshot {
     private NavigableMap<byte[], byte[]> table(int table) {
       return state.tables().getOrDefault(table, EMPTY);
     }
@@ -188,7 +203,21 @@ public final class HeapStableStore implements StableStore {
 
     @Override
     public byte[] get(int table, byte[] key) {
+      if (isSlow()) {
+        slowLookups.increment();
+      }
       return table(table).get(key);
+    }
+
+    @Override
+    public boolean isSlow() {
+      return beside != null;
+    }
+
+    @Override
+    public boolean tryReadBeside(Runnable read) {
+      beside.execute(read);
+      return true;
     }
 
     @Override

@@ -44,6 +44,11 @@ public interface RecordCache {
     return source.read(table, key);
   }
 
+  /** Whether {@link #get} would now answer without its source. */
+  default boolean has(int table, byte[] key, long upTo) {
+    return false;
+  }
+
   /** Iterates over a range of a table, with the same freedom as {@link #get}. */
   default EntryCursor scan(Source source, int table, KeyRange range, boolean reverse, long upTo) {
     return source.read(table, range, reverse);

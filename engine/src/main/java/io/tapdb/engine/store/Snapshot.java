@@ -182,6 +182,29 @@ public final class Snapshot implements AutoCloseable {
         : version.value;
   }
 
+  /**
+   * Has a task run once, before a lookup waits for a slow disk. That is the time to {@link
+   * #readEarly} what will be needed next. Null withdraws it.
+   */
+  public void beforeSlowRead(Runnable once) {
+    base.beforeSlowRead(once);
+  }
+
+  /**
+   * Has other threads look up keys that this one will soon ask for, so that the disk works on all
+   * at once. It changes no result, and replaces the last such keys of the table.
+   */
+  public void readEarly(int table, List<byte[]> keys) {
+    List<byte[]> stored = new ArrayList<>(keys.size());
+    for (byte[] key : keys) {
+      Version version = unflushed(table, key);
+      if (version == null || RecordPatch.isPatch(table, version.value)) {
+        stored.add(key);
+      }
+    }
+    base.readEarly(table, stored, hiddenUpTo);
+  }
+
   private Version unflushed(int table, byte[] key) {
     Version written = writeSet == null ? null : writeSet.find(table, key, timestamp);
     if (written != null) {

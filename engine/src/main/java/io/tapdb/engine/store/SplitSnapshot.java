@@ -80,6 +80,16 @@ record SplitSnapshot(
   }
 
   @Override
+  public boolean isSlow() {
+    return disk.isSlow();
+  }
+
+  @Override
+  public boolean tryReadBeside(Runnable read) {
+    return disk.tryReadBeside(read);
+  }
+
+  @Override
   public int maxKeyLength() {
     return disk.maxKeyLength();
   }

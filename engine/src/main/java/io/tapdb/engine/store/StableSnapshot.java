@@ -53,6 +53,19 @@ public interface StableSnapshot extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Whether lookups have lately waited for longer than it takes to hand them to other threads. */
+  default boolean isSlow() {
+    return false;
+  }
+
+  /**
+   * Begins a read on another thread, unless none is free. This state stays readable for it, also if
+   * it is closed meanwhile.
+   */
+  default boolean tryReadBeside(Runnable read) {
+    return false;
+  }
+
   /** The longest key for which the store has memory at present; it takes longer ones too. */
   default int maxKeyLength() {
     return Integer.MAX_VALUE;

@@ -74,6 +74,12 @@ public final class PageCache implements RecordCache {
     }
   }
 
+  @Override
+  public boolean has(int table, byte[] key, long upTo) {
+    Page page = Page.view(pages.of(table).at(key, false));
+    return page != null && shows(page, upTo);
+  }
+
   /** Whether a page is old enough for a reader that accepts states up to that timestamp. */
   static boolean shows(Page page, long upTo) {
     return Long.compareUnsigned(page.timestamp, upTo) <= 0;
