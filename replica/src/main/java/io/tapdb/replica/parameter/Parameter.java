@@ -9,8 +9,10 @@ import io.tapdb.document.bson.Json;
 import io.tapdb.document.bson.MalformedJson;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A parameter of a node, by the name that {@code setParameter} and {@code getParameter} use.
@@ -93,6 +95,20 @@ public final class Parameter<T> {
   /** A text that can only be set at startup. */
   public static Parameter<String> startText(String name, String initial) {
     return new Parameter<>(name, initial, false, Value::string, Value::of);
+  }
+
+  /** The same for one of a few texts. */
+  public static Parameter<String> startChoice(String name, String initial, String... others) {
+    List<String> all = Stream.concat(Stream.of(initial), Stream.of(others)).toList();
+    Function<Value, String> parser =
+        given -> {
+          if (!given.isString() || !all.contains(given.string())) {
+            throw new TapdbException(
+                ErrorCode.BAD_VALUE, "must be one of " + String.join(", ", all));
+          }
+          return given.string();
+        };
+    return new Parameter<>(name, initial, false, parser, Value::of);
   }
 
   /**

@@ -95,6 +95,10 @@ public final class Parameters {
   public final Parameter<Long> clockOffsetMillis =
       addForTests(Parameter.number("clockOffsetMillis", 0, -MAX_OFFSET, MAX_OFFSET));
 
+  /** Imitates a slow disk: each block that is read from the store's files takes so much longer. */
+  public final Parameter<Long> storeReadDelayMicros =
+      addForTests(Parameter.number("storeReadDelayMicros", 0, 0, 1_000_000));
+
   /** Whether a primary that steps down has another member run for election at once. */
   public final Parameter<Boolean> enableElectionHandoff =
       add(Parameter.flag("enableElectionHandoff", true, true));
@@ -223,6 +227,10 @@ public final class Parameters {
   /** Lowers the number of clients' connections that memory and open files allow. */
   public final Parameter<Long> maxIncomingConnections =
       add(Parameter.startNumber("maxIncomingConnections", 1_000_000, 1, Integer.MAX_VALUE));
+
+  /** Compresses the files that the store writes from now on. */
+  public final Parameter<String> blockCompressor =
+      add(Parameter.startChoice("blockCompressor", "lz4", "none", "snappy", "zlib", "zstd"));
 
   /** The compressors for clients and other nodes, the preferred one first. */
   public final Parameter<String> networkMessageCompressors =

@@ -30,6 +30,8 @@ final class ConfigKeys {
           Map.entry(ENGINE, "storageEngine"),
           Map.entry("storage.rocksdb.cacheSizeMB", "cacheSizeMB"),
           Map.entry("storage.memory.sizeMB", "cacheSizeMB"),
+          Map.entry(
+              "storage.wiredTiger.collectionConfig.blockCompressor", PARAMETER + "blockCompressor"),
           Map.entry("storage.syncPeriodSecs", PARAMETER + "syncdelay"),
           Map.entry("processManagement.memoryMB", "memoryMB"),
           Map.entry("net.port", "port"),

@@ -70,7 +70,6 @@ final class IgnoredKeys {
     add(tiger, NUMBER, "cacheSizeGB", "cacheSizePct", "maxCacheOverflowFileSizeGB");
     add(tiger, NUMBER, "checkpointDelaySecs", "checkpointSizeMB", "zstdCompressionLevel");
     add(tiger, TEXT, "journalCompressor", "statistics");
-    add("storage.wiredTiger.collectionConfig.", TEXT, "blockCompressor");
     add("storage.wiredTiger.indexConfig.", FLAG, "prefixCompression");
     for (String component : LOG_COMPONENTS.strip().split("\\s+")) {
       add("systemLog.component." + component + ".", NUMBER, "verbosity");

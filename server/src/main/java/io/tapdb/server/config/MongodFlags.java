@@ -23,6 +23,8 @@ public final class MongodFlags {
           List.of(
               "NAME,...",
               "compressors for clients and other nodes, or disabled (default: zstd,snappy,zlib)"),
+          "wiredTigerCollectionBlockCompressor",
+          List.of("NAME", "compressor for the data files: lz4, zstd or none (default: lz4)"),
           "profile",
           List.of("LEVEL", "profiles slow (1) or all (2) operations on users' databases"),
           "slowms",

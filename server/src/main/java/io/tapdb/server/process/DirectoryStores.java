@@ -11,6 +11,7 @@ import io.tapdb.engine.store.StoreSettings;
 import io.tapdb.engine.store.cache.PageCache;
 import io.tapdb.engine.store.io.ChronicleStableStore;
 import io.tapdb.engine.store.io.CopySpace;
+import io.tapdb.engine.store.io.FileSettings;
 import io.tapdb.engine.store.io.RocksSpillStore;
 import io.tapdb.engine.store.io.RocksStableStore;
 import io.tapdb.oplog.io.Descriptors;
@@ -29,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The stores of a node in its data directory, or in memory for the memory engine. */
@@ -46,6 +48,8 @@ public final class DirectoryStores implements StoreFiles {
 
   /** One for all engines that the node opens in turn, since its buffers are never freed. */
   private final PageCache cache;
+
+  private volatile LongSupplier readDelayMicros = () -> 0;
 
   public DirectoryStores(DataDirectory directory, ServerOptions options) {
     this(directory, options, Hosting.OWN_JVM);
@@ -75,7 +79,18 @@ public final class DirectoryStores implements StoreFiles {
           new ChronicleStableStore.Limits(offHeap, keys),
           directory.part("scratch").resolve("copies"));
     }
-    return store("base", path -> RocksStableStore.open(path, blockCacheBytes(), openFiles()));
+    FileSettings settings =
+        new FileSettings(
+            blockCacheBytes(),
+            openFiles(),
+            MachineShare.blockCompressor(options),
+            () -> readDelayMicros.getAsLong());
+    return store("base", path -> RocksStableStore.open(path, settings));
+  }
+
+  /** Imitates a slow disk, as far as a test asks for that. */
+  void delayReads(LongSupplier micros) {
+    readDelayMicros = micros;
   }
 
   @Override

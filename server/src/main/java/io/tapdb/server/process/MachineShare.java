@@ -3,6 +3,7 @@ package io.tapdb.server.process;
 
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.engine.store.io.BlockCompressor;
 import io.tapdb.oplog.OplogSettings;
 import io.tapdb.replica.parameter.Parameter;
 import io.tapdb.replica.parameter.Parameters;
@@ -87,6 +88,10 @@ final class MachineShare {
             : Compressors.load(directory.part("scratch"), log);
     return Compressors.choose(
         valueOf(new Parameters().networkMessageCompressors, options), usable, log);
+  }
+
+  static BlockCompressor blockCompressor(ServerOptions options) {
+    return BlockCompressor.named(valueOf(new Parameters().blockCompressor, options));
   }
 
   private static <T> T valueOf(Parameter<T> parameter, ServerOptions options) {

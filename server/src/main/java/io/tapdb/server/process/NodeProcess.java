@@ -107,6 +107,7 @@ public final class NodeProcess implements AutoCloseable {
             options, addresses, arguments, log, port, security, network::reconnect, hosting);
     this.otherSets = network.otherSets(ways, gate::admitAtOnce);
     this.node = openNode(options, oplog, limits);
+    stores.delayReads(node.parameters().storeReadDelayMicros::get);
     port.setConnectionListener(node.log());
     port.chargeTo(new ConnectionAccount(node.memory(), node.log(), System::nanoTime));
     AtomicLong connectionIds = new AtomicLong();

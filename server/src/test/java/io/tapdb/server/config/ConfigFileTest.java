@@ -328,10 +328,17 @@ class ConfigFileTest {
           mmapv1: {smallFiles: true, quota: {maxFilesPerDB: 8}}
           wiredTiger:
             engineConfig:
-            collectionConfig: {blockCompressor: zstd}
+            indexConfig: {prefixCompression: false}
         systemLog: {component: {storage: {journal: {verbosity: -1}}}}
         """;
     assertThat(file(yaml).withoutEffect()).hasSize(9);
+  }
+
+  @Test
+  void theBlockCompressorTakesEffect() throws IOException {
+    ConfigFile file = file("storage: {wiredTiger: {collectionConfig: {blockCompressor: zstd}}}");
+    assertThat(file.withoutEffect()).isEmpty();
+    assertThat(file.options()).containsEntry("setParameter.blockCompressor", "zstd");
   }
 
   @Test

@@ -78,6 +78,7 @@ class ParametersTest {
       scramIterationCount | ALWAYS | 10000 | 5000 | 4999
       scramSHA256IterationCount | ALWAYS | 15000 | 5000 | 4999
       allowMultipleArbiters | START | false | true | 'maybe'
+      blockCompressor | START | 'lz4' | 'zstd' | 'gzip'
       changeSyncSourceThresholdMillis | ALWAYS | 5 | 7 | -1
       clockOffsetMillis | ALWAYS | 0 | 1000 | 99999999999999
       clusterReplicationMode | ALWAYS | '' | 'master' | 'both'
@@ -133,6 +134,7 @@ class ParametersTest {
       mirrorReadsMaxConnPoolSize | START | 4 | 8 | 0
       networkMessageCompressors | START | 'zstd,snappy,zlib' | 'snappy' | 5
       rehearsalSecs | START | 40 | 0 | 3601
+      storeReadDelayMicros | ALWAYS | 0 | 1 | -1
       allowDiskUseByDefault | ALWAYS | true | false | 'maybe'
       notablescan | ALWAYS | false | true | 'maybe'
       numInitialSyncAttempts | ALWAYS | 10 | 3 | 0

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.store.io;
 
+import io.tapdb.engine.store.Tables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,9 +89,21 @@ final class CompactionPlan {
     double deleted = file.seenAt(now.oldestRead()) * (own.deletions() - own.droppedRanges());
     double hidden = stackBytes * Math.min(1, deleted / Math.max(1, values));
     // a flush replaces blocks of a time series without a tombstone; under load RocksDB merges them
-    boolean replacesBlocks =
-        !now.busy() && file.hasTimeSeries() && stack.getLast().level() > file.level();
-    return replacesBlocks ? Math.max(hidden, (double) file.bytes()) : hidden;
+    boolean isLowest = stack.getLast().level() == file.level();
+    boolean replacesBlocks = !now.busy() && file.hasTimeSeries() && !isLowest;
+    return replacesBlocks || (isLowest && mayKeepUncountedVersions(file))
+        ? Math.max(hidden, (double) file.bytes())
+        : hidden;
+  }
+
+  /**
+   * Whether a merge has kept replaced values for snapshots that have ended since, and neither
+   * estimate would find them. Rewriting the file clears its sequence numbers, so it is done once.
+   */
+  private boolean mayKeepUncountedVersions(SstFile file) {
+    int table = file.onlyTable();
+    boolean isCounted = table >= Tables.id(Tables.FIRST_FREE, 0) && !file.hasTimeSeries();
+    return !isCounted && file.oldest() < file.newest() && file.newest() <= now.oldestRead();
   }
 
   /** Files that have other tables too are left out, so that the waste is never overrated. */

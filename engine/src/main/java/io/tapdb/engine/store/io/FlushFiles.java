@@ -61,6 +61,7 @@ final class FlushFiles {
   private final Deque<Held> held = new ArrayDeque<>();
 
   private long heldBytes;
+  private long mergedBytes;
 
   /**
    * Prepares to write.
@@ -128,12 +129,13 @@ final class FlushFiles {
       growsAtEnd = tableBytes <= EDGE_BYTES;
       if (growsAtEnd) {
         files.endFile();
-        if (!ends.get(table).compresses()) {
-          files.skipCompression();
+        if (Tables.isPlainRecords(table)) {
+          files.expectNewRecords(ends.get(table).compresses());
         }
       }
     }
     tableBytes += oldest.bytes();
+    mergedBytes += end == null ? 0 : oldest.bytes();
     files.put(oldest.key(), oldest.value());
   }
 
@@ -178,7 +180,13 @@ final class FlushFiles {
       }
       files.put(each.key(), each.value());
       left -= each.bytes();
+      mergedBytes += end == null ? 0 : each.bytes();
     }
+  }
+
+  /** About how many of the written bytes lie among the earlier keys of their tables. */
+  long mergedBytes() {
+    return mergedBytes;
   }
 
   /** Ends and fsyncs all files. */

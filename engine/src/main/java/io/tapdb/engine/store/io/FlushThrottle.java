@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * searches each of them. RocksDB itself throttles only writes through its own memtable.
  */
 final class FlushThrottle {
-  /** Up to this many new files no flush waits; compaction begins at four. */
+  /** Up to this many new files no flush waits; compaction begins at eight. */
   private static final int FEW_FILES = 20;
 
   private static final long MILLIS_PER_FILE = 50;

@@ -3,8 +3,8 @@ package io.tapdb.engine.store.io;
 
 import java.nio.file.Path;
 import java.util.Properties;
+import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
@@ -14,15 +14,12 @@ import org.rocksdb.RocksDBException;
 /**
  * The options with which the node's RocksDB stores are opened.
  *
- * <p>LZ4 blocks of 16 KiB are as fast to read as uncompressed ones and take half the disk space; a
- * Bloom filter makes lookups of missing keys, which every insert does, nearly free.
+ * <p>A Bloom filter makes lookups of missing keys, which every insert does, nearly free.
  *
  * <p>Indexes and filters are in the block cache, so a store's memory does not grow with its data.
  * They are split into small blocks, which are evicted after those of data.
  */
 final class RocksOptions implements AutoCloseable {
-  private static final int BLOCK_BYTES = 16 * 1024;
-
   /**
    * A block that shrinks less is stored as it is. RocksDB asks for an eighth, but of packed columns
    * only the headers shrink.
@@ -30,6 +27,12 @@ final class RocksOptions implements AutoCloseable {
   private static final int MAX_COMPRESSED_PER_KIB = 944;
 
   private static final int BLOOM_BITS = 10;
+
+  /**
+   * Blocks that are read once, as beyond the record cache most are, cannot evict this share of the
+   * block cache. Each index or filter that it lacks is one more wait for the disk.
+   */
+  private static final double PROTECTED_SHARE = 0.8;
 
   /**
    * Small, because new data usually overlap only the last file of a table, which is then rewritten
@@ -40,11 +43,16 @@ final class RocksOptions implements AutoCloseable {
   private static final int FILE_GROWTH = 4;
 
   /**
-   * The age, in seconds, from which a file is compacted just to drop what only snapshots needed.
-   * Flushes are ingested while snapshots are open, so RocksDB would otherwise rewrite all inserted
-   * data at once, under the highest load.
+   * The age, in seconds, from which RocksDB compacts a file just because snapshots were open when
+   * it was written: never. That would rewrite all that is inserted, and {@link CompactionPlan}
+   * knows which files have waste.
    */
-  private static final String REWRITE_AFTER = "300";
+  private static final String REWRITE_AFTER = String.valueOf(Integer.MAX_VALUE);
+
+  /**
+   * Level 0 is compacted from so many files on; a flush adds one for each table that it changes.
+   */
+  private static final int FILES_AT_LEVEL_0 = 8;
 
   /** The number of open files of a store that is small or rarely read. */
   static final int FEW_OPEN_FILES = 128;
@@ -79,11 +87,17 @@ final class RocksOptions implements AutoCloseable {
   private static final int NEVER = Integer.MAX_VALUE;
 
   private final Options options;
+  private final Options unfiltered;
   private final long maxBytes;
   private long longKeyBytes;
+  private LongSupplier readDelayMicros = () -> 0;
 
   RocksOptions(long blockCacheBytes) {
-    this(blockCacheBytes, FEW_OPEN_FILES);
+    this(blockCacheBytes, FEW_OPEN_FILES, BlockCompressor.LZ4);
+  }
+
+  static RocksOptions forStableStore(long blockCacheBytes, int openFiles) {
+    return forStableStore(blockCacheBytes, openFiles, BlockCompressor.LZ4);
   }
 
   /**
@@ -92,12 +106,15 @@ final class RocksOptions implements AutoCloseable {
    * <p>The few other writes, which drop tables, must not wait for compaction: {@link FlushThrottle}
    * limits the number of files.
    */
-  static RocksOptions forStableStore(long blockCacheBytes, int openFiles) {
+  static RocksOptions forStableStore(
+      long blockCacheBytes, int openFiles, BlockCompressor compressor) {
     long affordable = Math.max(4 * FEW_OPEN_FILES, blockCacheBytes / READERS_SHARE / READER_BYTES);
     RocksOptions settings =
-        new RocksOptions(blockCacheBytes, (int) Math.min(openFiles, affordable));
+        new RocksOptions(blockCacheBytes, (int) Math.min(openFiles, affordable), compressor);
     settings
         .options()
+        .setMaxBytesForLevelBase(FirstLevel.MIN_BYTES)
+        .setLevel0FileNumCompactionTrigger(FILES_AT_LEVEL_0)
         .setLevel0SlowdownWritesTrigger(NEVER)
         .setLevel0StopWritesTrigger(NEVER)
         .setSoftPendingCompactionBytesLimit(0)
@@ -105,15 +122,18 @@ final class RocksOptions implements AutoCloseable {
     return settings;
   }
 
-  private RocksOptions(long blockCacheBytes, int openFiles) {
+  private RocksOptions(long blockCacheBytes, int openFiles, BlockCompressor compressor) {
     RocksDB.loadLibrary();
     maxBytes = blockCacheBytes + 2 * WRITE_BUFFER_BYTES;
+    long cacheBytes = Math.max(blockCacheBytes - openFiles * READER_BYTES, blockCacheBytes / 2);
+    unfiltered =
+        parsed(layout(compressor) + ";no_block_cache=true").setCompressionType(compressor.type);
     longKeyBytes = Math.max(blockCacheBytes, MIN_LONG_KEY_BYTES);
     options =
-        parsed(Math.max(blockCacheBytes - openFiles * READER_BYTES, blockCacheBytes / 2))
+        parsed(layout(compressor) + ";" + filtersAndCache(cacheBytes))
             .setCreateIfMissing(true)
             .setAtomicFlush(true)
-            .setCompressionType(CompressionType.LZ4_COMPRESSION)
+            .setCompressionType(compressor.type)
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
             .setMaxBackgroundJobs(BACKGROUND_JOBS)
             .setLevelCompactionDynamicLevelBytes(true)
@@ -127,12 +147,12 @@ final class RocksOptions implements AutoCloseable {
   }
 
   /** The Java API has no method for some of these settings. */
-  private static Options parsed(long cacheBytes) {
+  private static Options parsed(String tableSettings) {
     Properties settings = new Properties();
     settings.setProperty("bottommost_file_compaction_delay", REWRITE_AFTER);
     settings.setProperty(
         "compression_opts", "{max_compressed_bytes_per_kb=" + MAX_COMPRESSED_PER_KIB + "}");
-    settings.setProperty("block_based_table_factory", tableSettings(cacheBytes));
+    settings.setProperty("block_based_table_factory", "{" + tableSettings + "}");
     try (DBOptions database = new DBOptions();
         ColumnFamilyOptions family =
             ColumnFamilyOptions.getColumnFamilyOptionsFromProps(settings)) {
@@ -140,27 +160,33 @@ final class RocksOptions implements AutoCloseable {
     }
   }
 
-  private static String tableSettings(long cacheBytes) {
+  private static String layout(BlockCompressor compressor) {
+    return "format_version=6;index_type=kTwoLevelIndexSearch;block_size=" + compressor.blockBytes;
+  }
+
+  private static String filtersAndCache(long cacheBytes) {
     int shards = Math.clamp(cacheBytes / MIN_SHARD_BYTES, 1, MAX_SHARDS);
     int shardBits = Integer.numberOfTrailingZeros(Integer.highestOneBit(shards));
     return String.join(
         ";",
-        "{format_version=6",
-        "block_size=" + BLOCK_BYTES,
         "filter_policy=bloomfilter:" + BLOOM_BITS,
         "block_cache={capacity=" + cacheBytes,
         "num_shard_bits=" + shardBits,
-        "high_pri_pool_ratio=0.5}",
+        "high_pri_pool_ratio=" + PROTECTED_SHARE + "}",
         "cache_index_and_filter_blocks=true",
-        "index_type=kTwoLevelIndexSearch",
         "partition_filters=true",
         // files of earlier versions have one large filter, too costly to read again for a lookup
         "metadata_cache_options={top_level_index_pinning=kAll",
-        "unpartitioned_pinning=kAll}}");
+        "unpartitioned_pinning=kAll}");
   }
 
   Options options() {
     return options;
+  }
+
+  /** For writing a file without a Bloom filter. */
+  Options unfiltered() {
+    return unfiltered;
   }
 
   /** The memory for cached blocks, open files and memtables together. */
@@ -176,6 +202,15 @@ final class RocksOptions implements AutoCloseable {
   /** Sets another limit for {@link LongKeys}; for tests. */
   RocksOptions withLongKeyBytes(long bytes) {
     longKeyBytes = bytes;
+    return this;
+  }
+
+  LongSupplier readDelayMicros() {
+    return readDelayMicros;
+  }
+
+  RocksOptions withReadDelay(LongSupplier micros) {
+    readDelayMicros = micros;
     return this;
   }
 
@@ -201,5 +236,6 @@ final class RocksOptions implements AutoCloseable {
   @Override
   public void close() {
     options.close();
+    unfiltered.close();
   }
 }

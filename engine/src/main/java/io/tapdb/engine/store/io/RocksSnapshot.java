@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
@@ -42,9 +43,17 @@ final class RocksSnapshot implements StableSnapshot {
   private final Snapshot snapshot;
   private final ReadOptions options;
   private final LongKeys longKeys;
+  private final DiskReads reads;
+  private final ReadDelay delay;
+
+  /** Its owner, and the reads on other threads. */
+  private final AtomicInteger users = new AtomicInteger(1);
 
   /** Takes over the snapshot. */
-  RocksSnapshot(RocksDB db, Snapshot snapshot, LongKeys longKeys) {
+  RocksSnapshot(
+      RocksDB db, Snapshot snapshot, LongKeys longKeys, DiskReads reads, ReadDelay delay) {
+    this.reads = reads;
+    this.delay = delay;
     this.db = db;
     this.snapshot = snapshot;
     this.longKeys = longKeys;
@@ -85,7 +94,11 @@ final class RocksSnapshot implements StableSnapshot {
     byte[] whole = RocksKeys.key(table, key);
     byte[] buffer = BUFFERS.get();
     try {
+      long begun = System.nanoTime();
+      boolean delays = delay.begin();
       int length = db.get(options, whole, buffer);
+      delay.end(delays);
+      reads.noteLookup(System.nanoTime() - begun);
       if (length <= buffer.length) {
         return length == RocksDB.NOT_FOUND ? null : Arrays.copyOf(buffer, length);
       }
@@ -127,15 +140,40 @@ final class RocksSnapshot implements StableSnapshot {
   }
 
   @Override
+  public boolean isSlow() {
+    return reads.areSlow();
+  }
+
+  @Override
+  public boolean tryReadBeside(Runnable read) {
+    users.incrementAndGet();
+    boolean begun =
+        reads.tryBegin(
+            () -> {
+              try {
+                read.run();
+              } finally {
+                close();
+              }
+            });
+    if (!begun) {
+      close();
+    }
+    return begun;
+  }
+
+  @Override
   public int maxKeyLength() {
     return longKeys.maxKeyLength();
   }
 
   @Override
   public void close() {
-    options.close();
-    db.releaseSnapshot(snapshot);
-    snapshot.close();
+    if (users.decrementAndGet() == 0) {
+      options.close();
+      db.releaseSnapshot(snapshot);
+      snapshot.close();
+    }
   }
 
   /** How an iterator uses the block cache. */
@@ -188,6 +226,7 @@ final class RocksSnapshot implements StableSnapshot {
 
     @Override
     public boolean next() {
+      boolean delays = delay.begin();
       if (left != null) {
         stepFromLeft();
       } else if (!positioned) {
@@ -197,6 +236,7 @@ final class RocksSnapshot implements StableSnapshot {
       positioned = true;
       boolean found = iterator.isValid() || skipDeleted();
       positioned = !found;
+      delay.end(delays);
       return found;
     }
 
@@ -344,6 +384,7 @@ final class RocksSnapshot implements StableSnapshot {
     public void seek(byte[] bound) {
       reopen();
       byte[] target = RocksKeys.key(table, bound);
+      boolean delays = delay.begin();
       if (reverse) {
         // the last entry before the bound, which is exclusive
         iterator.seekForPrev(target);
@@ -353,6 +394,7 @@ final class RocksSnapshot implements StableSnapshot {
       } else {
         iterator.seek(target);
       }
+      delay.end(delays);
       hasBegun = true;
       positioned = true;
     }

@@ -76,8 +76,7 @@ public final class RocksSpillStore implements SpillStore {
     int layer = ++layers;
     try {
       open();
-      try (SstWriter files =
-          new SstWriter(settings.options(), () -> file(layer, written.size()), written)) {
+      try (SstWriter files = new SstWriter(settings, () -> file(layer, written.size()), written)) {
         while (versions.next()) {
           files.put(
               VersionKeys.of(layer, versions.table(), versions.key(), versions.timestamp()),

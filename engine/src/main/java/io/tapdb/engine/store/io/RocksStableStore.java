@@ -62,6 +62,8 @@ public final class RocksStableStore implements StableStore {
   private final Compactor compactor;
   private final LargeDrops largeDrops;
   private final LongKeys longKeys;
+  private final FirstLevel firstLevel = new FirstLevel();
+  private final DiskReads reads = new DiskReads();
 
   /** Locked while the state changes, and while its files are linked for a checkpoint. */
   private final Object shape = new Object();
@@ -90,20 +92,15 @@ public final class RocksStableStore implements StableStore {
     this.flushed = stored == null ? OpTime.NULL : decode(stored);
   }
 
-  /**
-   * Opens or creates the store in that directory.
-   *
-   * @param blockCacheBytes off-heap memory for cached blocks, indexes, filters and open files
-   * @param openFiles how many files it may keep open
-   */
-  public static RocksStableStore open(Path directory, long blockCacheBytes, int openFiles)
-      throws IOException {
-    return open(directory, RocksOptions.forStableStore(blockCacheBytes, openFiles));
+  /** Opens or creates the store in that directory. */
+  public static RocksStableStore open(Path directory, FileSettings settings) throws IOException {
+    return open(directory, settings.options());
   }
 
   /** The same with few open files, for a small store. */
   public static RocksStableStore open(Path directory, long blockCacheBytes) throws IOException {
-    return open(directory, blockCacheBytes, RocksOptions.FEW_OPEN_FILES);
+    return open(
+        directory, RocksOptions.forStableStore(blockCacheBytes, RocksOptions.FEW_OPEN_FILES));
   }
 
   /** The same with other options. */
@@ -236,7 +233,8 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public StableSnapshot snapshot() {
-    return new RocksSnapshot(db, db.getSnapshot(), longKeys);
+    ReadDelay delay = new ReadDelay(db, settings.readDelayMicros());
+    return new RocksSnapshot(db, db.getSnapshot(), longKeys, reads, delay);
   }
 
   @Override
@@ -280,7 +278,7 @@ public final class RocksStableStore implements StableStore {
   private void flushAsFiles(Entries sorted, OpTime upTo) throws IOException {
     pace.await();
     List<String> written = new ArrayList<>();
-    try (SstWriter out = new SstWriter(settings.options(), this::nextFile, written)) {
+    try (SstWriter out = new SstWriter(settings, this::nextFile, written)) {
       FlushFiles tables = new FlushFiles(out, ends);
       out.put(FLUSHED, encode(upTo));
       while (sorted.next()) {
@@ -292,6 +290,7 @@ public final class RocksStableStore implements StableStore {
         flushed = upTo;
       }
       compactor.noteFlushed(out.totalBytes());
+      firstLevel.after(tables.mergedBytes()).ifPresent(bytes -> FirstLevel.resize(db, bytes));
     } catch (RocksDBException failure) {
       throw RocksKeys.toIoException(failure);
     } finally {
@@ -471,6 +470,7 @@ public final class RocksStableStore implements StableStore {
 
   @Override
   public void close() {
+    reads.close();
     compactor.close();
     db.close();
     settings.close();

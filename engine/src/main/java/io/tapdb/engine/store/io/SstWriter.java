@@ -22,15 +22,15 @@ final class SstWriter implements AutoCloseable {
   private final ByteBuffer keyBuffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
   private final ByteBuffer valueBuffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-  private final Options options;
+  private final RocksOptions settings;
   private final Supplier<String> names;
   private final List<String> written;
   private final EnvOptions environment = new EnvOptions().setWritableFileMaxBufferSize(PIECE_BYTES);
   private SstFileWriter writer;
   private KeptPages pages;
 
-  /** The options of a file that is not compressed, while one is written. */
-  private Options plain;
+  /** The options of a file of new records, while one is written. */
+  private Options ofNewRecords;
 
   private boolean lastHasShrunk;
   private long bytes;
@@ -42,8 +42,8 @@ final class SstWriter implements AutoCloseable {
    * @param names returns the path of each new file
    * @param written receives the paths of the files that were begun
    */
-  SstWriter(Options options, Supplier<String> names, List<String> written) {
-    this.options = options;
+  SstWriter(RocksOptions settings, Supplier<String> names, List<String> written) {
+    this.settings = settings;
     this.names = names;
     this.written = written;
   }
@@ -68,7 +68,8 @@ final class SstWriter implements AutoCloseable {
     if (writer == null) {
       String name = names.get();
       written.add(name);
-      writer = new SstFileWriter(environment, plain == null ? options : plain);
+      writer =
+          new SstFileWriter(environment, ofNewRecords == null ? settings.options() : ofNewRecords);
       pages = new KeptPages(Path.of(name));
       writer.open(name);
     }
@@ -105,9 +106,15 @@ final class SstWriter implements AutoCloseable {
     return lastHasShrunk;
   }
 
-  /** Leaves the next file uncompressed; to be called between two. */
-  void skipCompression() {
-    plain = new Options(options).setCompressionType(CompressionType.NO_COMPRESSION);
+  /**
+   * Says between two files that the next has only new records. It gets no Bloom filter, since
+   * hardly a key that is sought in its range is missing.
+   */
+  void expectNewRecords(boolean compress) {
+    ofNewRecords = new Options(settings.unfiltered());
+    if (!compress) {
+      ofNewRecords.setCompressionType(CompressionType.NO_COMPRESSION);
+    }
   }
 
   private void closeFile() {
@@ -116,9 +123,9 @@ final class SstWriter implements AutoCloseable {
       writer = null;
       pages.close();
     }
-    if (plain != null) {
-      plain.close();
-      plain = null;
+    if (ofNewRecords != null) {
+      ofNewRecords.close();
+      ofNewRecords = null;
     }
   }
 

@@ -61,6 +61,21 @@ class CompactionPlanTest {
   }
 
   @Test
+  void whatAMergeKeptForSnapshotsIsRewrittenOnlyWhereNothingCountsIt() {
+    add("records", 6, span(0, 1000), span(0, 50), 1000, 0);
+    live = new Live(50, Map.of(TABLE, 1_000_000L));
+    SstFile.Counts counts = new SstFile.Counts(1000, 0, 0, 1_000_000);
+    for (int number : new int[] {30, 40, 50}) {
+      byte[] first = RocksKeys.first(Tables.id(number, Tables.RECORDS));
+      byte[] last = RocksKeys.first(Tables.id(number + 5, Tables.RECORDS));
+      long oldest = number == 40 ? number : 0;
+      files.add(new SstFile("tenants" + number, 6, first, last, oldest, number, 1_000_000, counts));
+    }
+    assertThat(plan(new Moment(45, 0, true, ALL))).containsExactly("tenants30");
+    assertThat(plan(BUSY)).containsExactly("tenants30", "tenants50");
+  }
+
+  @Test
   void insertsAreLeftAlone() {
     records(3);
     add("edge", 5, span(2900, 4000), span(1, 1), 1000, 0);

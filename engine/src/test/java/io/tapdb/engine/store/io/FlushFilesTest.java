@@ -39,8 +39,7 @@ class FlushFilesTest {
   private List<Integer> flush(long from, long to, long step) throws RocksDBException {
     List<String> written = new ArrayList<>();
     try (SstWriter out =
-        new SstWriter(
-            options.options(), () -> directory.resolve("f" + files++).toString(), written)) {
+        new SstWriter(options, () -> directory.resolve("f" + files++).toString(), written)) {
       FlushFiles tables = new FlushFiles(out, ends);
       byte[] value = new byte[VALUE_BYTES];
       for (long id = from; id < to; id += step) {
@@ -85,6 +84,20 @@ class FlushFilesTest {
   }
 
   @Test
+  void onlyTheFileOfNewRecordsLacksAFilter() throws RocksDBException {
+    flush(0, 1000, 1);
+    flush(990, 2000, 1);
+    List<Boolean> filtered = new ArrayList<>();
+    for (int file = files - 3; file < files; file++) {
+      try (SstFileReader reader = new SstFileReader(options.options())) {
+        reader.open(directory.resolve("f" + file).toString());
+        filtered.add(reader.getTableProperties().getFilterSize() > 0);
+      }
+    }
+    assertThat(filtered).containsExactly(true, false, true);
+  }
+
+  @Test
   void changesAllOverTheTableStayInOneFile() throws RocksDBException {
     flush(0, 10_000, 10);
     assertThat(flush(1, 10_000, 10)).hasSize(1);
@@ -106,8 +119,7 @@ class FlushFilesTest {
   void aLargeTableSharesNoFileWithManySmallOnes() throws RocksDBException {
     List<String> written = new ArrayList<>();
     try (SstWriter out =
-        new SstWriter(
-            options.options(), () -> directory.resolve("f" + files++).toString(), written)) {
+        new SstWriter(options, () -> directory.resolve("f" + files++).toString(), written)) {
       FlushFiles tables = new FlushFiles(out, ends);
       for (int table = 0; table < 20; table++) {
         for (long id = 0; id < (table == 15 ? 300 : 1); id++) {
@@ -126,8 +138,7 @@ class FlushFilesTest {
   void ofLongKeysLittleIsRemembered() throws RocksDBException {
     byte[] key = new byte[1 << 20];
     try (SstWriter out =
-        new SstWriter(
-            options.options(), () -> directory.resolve("long").toString(), new ArrayList<>())) {
+        new SstWriter(options, () -> directory.resolve("long").toString(), new ArrayList<>())) {
       FlushFiles tables = new FlushFiles(out, ends);
       tables.put(Tables.id(Tables.FIRST_FREE, Tables.POINT), key, new byte[1]);
       tables.finish();

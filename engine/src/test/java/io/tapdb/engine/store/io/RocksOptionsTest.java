@@ -88,8 +88,7 @@ class RocksOptionsTest {
   private void ingest(RocksOptions options, RocksDB store, int flush) throws RocksDBException {
     List<String> written = new ArrayList<>();
     try (SstWriter out =
-            new SstWriter(
-                options.options(), () -> directory.resolve("flush" + flush).toString(), written);
+            new SstWriter(options, () -> directory.resolve("flush" + flush).toString(), written);
         IngestExternalFileOptions whole = new IngestExternalFileOptions()) {
       for (int i = 0; i < 10_000; i++) {
         long id = flush * 10_000L + i;
