@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /**
  * The files of one directory.
  *
- * <p>New files are filled with zeros before use: appending into existing blocks costs a fraction of
- * growing a file. They get their name only when they are complete, so no file is ever found half
- * written. Linux guarantees a file name only after an fsync of the directory, so creating,
- * replacing and deleting do that.
+ * <p>New files get their blocks before use, mostly by being filled with zeros ({@link ZeroFill}):
+ * appending into existing blocks costs a fraction of growing a file. They get their name only when
+ * they are complete, so no file is ever found half written. Linux guarantees a file name only after
+ * an fsync of the directory, so creating, replacing and deleting do that.
  *
  * <p>Next to the segments, a reserve file holds room for small files: votes and truncations must
  * not fail because the disk is full. It is deleted when that room is needed, and created again with
@@ -51,10 +51,21 @@ public final class FileDisk implements LogDisk {
   private final Path directory;
   private final boolean sparse;
   private final boolean syncs;
+  private final Blocks blocks;
+  private final ZeroFill fill = new ZeroFill();
+
+  /** Gives files their room on the disk without writing to them. */
+  public interface Blocks {
+    /** For a system that cannot. */
+    Blocks NONE = (file, size) -> false;
+
+    /** Makes an empty file that long, with zeros; false if that fails for any reason. */
+    boolean reserve(Path file, long size);
+  }
 
   /** Creates the directory if it does not exist, and deletes incomplete segments in it. */
   public FileDisk(Path directory) throws IOException {
-    this(directory, false, true);
+    this(directory, false, true, Blocks.NONE);
   }
 
   /**
@@ -65,7 +76,8 @@ public final class FileDisk implements LogDisk {
    * @param syncs false for files that need not outlive the running system, whose page cache keeps
    *     them when a process ends
    */
-  public FileDisk(Path directory, boolean sparse, boolean syncs) throws IOException {
+  public FileDisk(Path directory, boolean sparse, boolean syncs, Blocks blocks) throws IOException {
+    this.blocks = blocks;
     this.syncs = syncs;
     this.sparse = sparse;
     this.directory = DurableDirectories.create(directory);
@@ -112,18 +124,18 @@ public final class FileDisk implements LogDisk {
             StandardOpenOption.READ,
             StandardOpenOption.WRITE);
     try {
-      byte[] zeros = new byte[(int) Math.min(size, CHUNK)];
       FileOfDisk file = new FileOfDisk(directory.resolve(name), channel, size, syncs);
-      for (long at = sparse ? size - 1 : 0; at < size; at += zeros.length) {
-        file.write(at, zeros, 0, (int) Math.min(zeros.length, size - at));
-        if ((at + zeros.length) % BURST_BYTES == 0) {
+      boolean isFilled = fill.fillsNext(size) || !blocks.reserve(fresh, size);
+      for (long at = sparse ? size - 1 : 0; isFilled && at < size; at += BURST_BYTES) {
+        ZeroFill.write(file, at, Math.min(size, at + BURST_BYTES));
+        if (at + BURST_BYTES < size) {
           file.force();
         }
       }
       force(channel);
       Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
       force();
-      return file;
+      return fill.watch(file, isFilled);
     } catch (IOException failure) {
       channel.close();
       throw failure;

@@ -16,6 +16,8 @@ import io.tapdb.oplog.TwinFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +32,7 @@ class FileDiskTest extends LogDiskContract {
 
   @Test
   void aRetiredFileStaysWholeUnderAnotherName(@TempDir Path place) throws IOException {
-    FileDisk files = new FileDisk(place, true, false);
+    FileDisk files = new FileDisk(place, true, false, FileDisk.Blocks.NONE);
     int size = 9 << 20;
     LogFile linked = files.create("1.log", size);
     Path copy = Files.createLink(place.resolve("copy"), place.resolve("1.log"));
@@ -45,6 +47,33 @@ class FileDiskTest extends LogDiskContract {
     Path log = Files.createDirectories(directory.resolve("log"));
     Files.write(log.resolve("0000000000000001.log.new"), new byte[100]);
     assertThat(disk().list()).isEmpty();
+  }
+
+  @Test
+  void onlyAfterLargeSyncsASegmentIsReservedAndIfThatFailsItIsFilled() throws IOException {
+    int size = 1 << 20;
+    List<String> asked = new ArrayList<>();
+    FileDisk files =
+        new FileDisk(
+            directory,
+            false,
+            false,
+            (file, bytes) -> {
+              asked.add(file.getFileName().toString());
+              return false;
+            });
+    int number = 0;
+    for (int piece : new int[] {size / 64, size / 4, size / 64, size / 64}) {
+      String name = ++number + ".log";
+      try (LogFile file = files.create(name, size)) {
+        assertThat(directory.resolve(name)).hasSize(size);
+        for (int at = 0; at < size; at += piece) {
+          file.write(at, new byte[piece], 0, piece);
+          file.force();
+        }
+      }
+    }
+    assertThat(asked).containsExactly("3.log.new");
   }
 
   @Test

@@ -309,7 +309,11 @@ public final class NodeProcess implements AutoCloseable {
     Path scratch = directory.part("scratch");
     RocksLibrary.load(scratch);
     return new NodePorts(
-        new FileDisk(directory.part("oplog"), hosting.isGuest(), !hosting.isTemporary()),
+        new FileDisk(
+            directory.part("oplog"),
+            hosting.isGuest(),
+            !hosting.isTemporary(),
+            hosting.isGuest() ? FileDisk.Blocks.NONE : new Fallocate()),
         stores,
         () -> new FileSpill(scratch),
         host -> new QuickJs().open(host),
