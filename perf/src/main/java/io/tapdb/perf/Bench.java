@@ -9,6 +9,7 @@ import io.tapdb.perf.distance.DistanceBenchmark;
 import io.tapdb.perf.jmh.PartsBenchmark;
 import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
+import io.tapdb.perf.mongodb.LargeBenchmark;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
 import io.tapdb.perf.mongodb.SteadyBenchmark;
 import io.tapdb.perf.mongodb.TenantsBenchmark;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Option;
       ChartCommand.class,
       SteadyBenchmark.class,
       TenantsBenchmark.class,
+      LargeBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,
       MirrorBenchmark.class,

@@ -45,6 +45,27 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void largeDataAreLoadedWithBothCompressorsAndRead() throws IOException {
+    List<Document> findings =
+        run(
+            "large",
+            "--trial",
+            "--free-memory",
+            "--sides=tapdb",
+            "--times=0.005",
+            "--warm-up=0.1",
+            "--intervals=1",
+            "--seconds=0.1",
+            "--counts=1");
+    assertThat(findings.get(1).getDouble("storedPerByte"))
+        .isLessThan(findings.get(0).getDouble("storedPerByte"));
+    assertThat(findings)
+        .extracting(finding -> finding.getString("name"))
+        .contains("20 by an index, 1 thread, reads of 1 ms", "count with a filter");
+  }
+
+  @Test
+  @Tag("soak")
   void backupsToS3AreMeasured() throws IOException {
     assumeTrue(S3Programs.installed().isPresent(), S3Programs.MISSING);
     assertThat(

@@ -20,6 +20,7 @@ public final class ChildProcess implements AutoCloseable {
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
   private static final Pattern PEAK = Pattern.compile("VmHWM:\\s*(\\d+) kB");
   private static final Pattern READ = Pattern.compile("read_bytes: (\\d+)");
+  private static final Pattern WRITTEN = Pattern.compile("write_bytes: (\\d+)");
   private static final Pattern PORT = Pattern.compile("port\\D{0,3}(\\d+)");
 
   private final Process process;
@@ -126,6 +127,11 @@ public final class ChildProcess implements AutoCloseable {
   /** Bytes read from disk so far, without those served from the page cache. */
   public long diskReadBytes() throws IOException {
     return figure("io", READ);
+  }
+
+  /** Bytes that it has given the system to write to disk so far. */
+  public long diskWrittenBytes() throws IOException {
+    return figure("io", WRITTEN);
   }
 
   private long figure(String file, Pattern line) throws IOException {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bson.Document;
 
 /** How rows and their outcomes are written down. */
@@ -79,7 +80,8 @@ final class Lines {
   }
 
   private static String times(Outcome outcome, ToDoubleFunction<Sample> figure) {
-    return outcome.costs().sides().stream()
+    return Stream.of(Side.OURS, Side.THEIRS)
+        .filter(outcome.costs()::has)
         .mapToDouble(side -> figure.applyAsDouble(outcome.median(side).orElseThrow()))
         .filter(Double::isFinite)
         .mapToObj(Lines::time)
