@@ -6,6 +6,7 @@ import io.tapdb.driver.TapCollection;
 import io.tapdb.harness.set.TestCluster;
 import java.util.Base64;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.bson.Document;
 
@@ -13,6 +14,12 @@ import org.bson.Document;
 final class Orders implements AutoCloseable {
   private static final int BATCH = 1000;
   private static final int RANDOM_BYTES = 700;
+
+  /** Members rest if they use no more CPU time than this between two looks. */
+  private static final double RESTING_SECONDS = 0.025;
+
+  private static final long LOOK_NANOS = 150_000_000;
+  private static final int MAX_LOOKS = 100;
 
   private final TestCluster set;
   private final TapClient client;
@@ -51,7 +58,10 @@ final class Orders implements AutoCloseable {
     return client.database("admin").runCommand(command);
   }
 
-  /** Has every member apply and flush all writes, so that no cost is left for later. */
+  /**
+   * Has every member apply and flush all writes, so that no cost is left for later. A member
+   * answers {@code fsync} before its flush and its compactions, so this waits until all rest.
+   */
   void flush() {
     Document all = new Document("w", set.size());
     var unused =
@@ -60,6 +70,11 @@ final class Orders implements AutoCloseable {
                 .append("data", new Document("msg", "flush"))
                 .append("writeConcern", all));
     IntStream.range(0, set.size()).forEach(member -> set.admin(member, new Document("fsync", 1)));
+    double before = 0;
+    for (int look = 0; look < MAX_LOOKS && cpuSeconds() - before > RESTING_SECONDS; look++) {
+      before = cpuSeconds();
+      LockSupport.parkNanos(LOOK_NANOS);
+    }
   }
 
   /** The CPU time of all members so far. */
