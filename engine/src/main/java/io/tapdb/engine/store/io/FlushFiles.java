@@ -113,12 +113,18 @@ final class FlushFiles {
    */
   private boolean endsBefore(int next) {
     boolean cheap = (tableBytes > 0 || files.count() < FEW_FILES) && !isOwn(next);
-    return files.bytes() > SPLIT_BYTES || cheap || (isOwn(table) && !isOwn(next));
+    // a file that spanned the large log of undo would have all of it rewritten
+    boolean isAtLog = table == Tables.UNDO_LOG || next == Tables.UNDO_LOG;
+    return files.bytes() > SPLIT_BYTES || cheap || isAtLog || (isOwn(table) && !isOwn(next));
   }
 
   /** Whether the table is internal: counters and catalog, or the metadata before all tables. */
   private static boolean isOwn(int table) {
     return table < Tables.id(Tables.FIRST_FREE, 0);
+  }
+
+  private static boolean holdsDocuments(int table) {
+    return Tables.kind(table) == Tables.RECORDS || table == Tables.UNDO_LOG;
   }
 
   private void writeOldest() throws RocksDBException {
@@ -129,7 +135,7 @@ final class FlushFiles {
       growsAtEnd = tableBytes <= EDGE_BYTES;
       if (growsAtEnd) {
         files.endFile();
-        if (Tables.isPlainRecords(table)) {
+        if (Tables.isPlainRecords(table) || table == Tables.UNDO_LOG) {
           files.expectNewRecords(ends.get(table).compresses());
         }
       }
@@ -157,7 +163,7 @@ final class FlushFiles {
           table,
           new End(
               greatest.length > END_BYTES ? Arrays.copyOf(greatest, END_BYTES) : greatest,
-              !hasOwnFile || Tables.kind(table) != Tables.RECORDS || files.lastHasShrunk()),
+              !hasOwnFile || !holdsDocuments(table) || files.lastHasShrunk()),
           (before, last) ->
               Arrays.compareUnsigned(before.key(), last.key()) > 0
                   ? new End(before.key(), true)

@@ -135,6 +135,26 @@ class FlushFilesTest {
   }
 
   @Test
+  void theLogOfUndoSharesNoFileEvenIfItHasGrownLittle() throws RocksDBException {
+    List<String> written = new ArrayList<>();
+    try (SstWriter out =
+        new SstWriter(options, () -> directory.resolve("f" + files++).toString(), written)) {
+      FlushFiles tables = new FlushFiles(out, ends);
+      for (int table :
+          List.of(
+              Tables.COUNTERS,
+              Tables.AGES,
+              Tables.UNDO_LOG,
+              Tables.UNDO_STATEMENTS,
+              Tables.UNDO_NAMES)) {
+        tables.put(table, Tables.recordKey(1), new byte[1]);
+      }
+      tables.finish();
+    }
+    assertThat(written).map(FlushFilesTest::count).containsExactly(2, 1, 2);
+  }
+
+  @Test
   void ofLongKeysLittleIsRemembered() throws RocksDBException {
     byte[] key = new byte[1 << 20];
     try (SstWriter out =
