@@ -132,6 +132,8 @@ final class RocksOptions implements AutoCloseable {
     options =
         parsed(layout(compressor) + ";" + filtersAndCache(cacheBytes))
             .setCreateIfMissing(true)
+            // so the system reads ahead of a scan; a single lookup still gets only its block
+            .setAdviseRandomOnOpen(false)
             .setAtomicFlush(true)
             .setCompressionType(compressor.type)
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
