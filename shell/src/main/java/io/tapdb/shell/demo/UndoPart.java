@@ -14,39 +14,39 @@ import org.bson.codecs.BsonDocumentCodec;
 /** Makes a wrong update, writes on, and takes only the wrong one back. */
 record UndoPart(DemoOutput story, TapClient client) {
   private static final BsonDocumentCodec CODEC = new BsonDocumentCodec();
-  private static final int ORDERS = 5000;
+  private static final int INVOICES = 5000;
   private static final int PAID = 5;
 
   void run() {
-    TapCollection<BsonDocument> orders = client.database().collection("orders", CODEC);
-    orders.insertMany(IntStream.range(0, ORDERS).mapToObj(UndoPart::order).toList());
+    TapCollection<BsonDocument> invoices = client.database().collection("invoices", CODEC);
+    invoices.insertMany(IntStream.range(0, INVOICES).mapToObj(UndoPart::invoice).toList());
 
-    story.startStep("Make a mistake: set the price of orders to 0, and forget the filter");
+    story.startStep("Make a mistake: set the price of invoices to 0, and forget the filter");
     long wrong =
-        orders
+        invoices
             .updateMany(new BsonDocument(), BsonDocument.parse("{$set: {price: 0}}"))
             .modifiedCount();
-    orders.updateMany(
+    invoices.updateMany(
         BsonDocument.parse("{_id: {$lt: " + PAID + "}}"),
         BsonDocument.parse("{$set: {paid: true}}"));
     story.result(
         String.format(
-            Locale.ROOT, "%,d prices are lost, and %d orders are paid afterwards", wrong, PAID));
+            Locale.ROOT, "%,d prices are lost, and %d invoices are paid afterwards", wrong, PAID));
 
     story.startStep("Undo it without a backup, as tapdb undo does");
     undoNewestStatement();
     long right =
-        orders.countDocuments(
+        invoices.countDocuments(
             BsonDocument.parse("{$expr: {$eq: ['$price', {$add: ['$_id', 1]}]}}"));
-    long paid = orders.countDocuments(BsonDocument.parse("{paid: true}"));
-    DemoFailure.unless(right == ORDERS, "only " + right + " prices are back");
+    long paid = invoices.countDocuments(BsonDocument.parse("{paid: true}"));
+    DemoFailure.unless(right == INVOICES, "only " + right + " prices are back");
     DemoFailure.unless(paid == PAID, "the undo has lost a later write");
     story.result(
         String.format(
-            Locale.ROOT, "all %,d prices are back, and %d orders are still paid", right, paid));
+            Locale.ROOT, "all %,d prices are back, and %d invoices are still paid", right, paid));
   }
 
-  private static BsonDocument order(int id) {
+  private static BsonDocument invoice(int id) {
     return new BsonDocument("_id", new BsonInt32(id)).append("price", new BsonInt32(id + 1));
   }
 
