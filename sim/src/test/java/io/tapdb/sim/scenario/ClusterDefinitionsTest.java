@@ -116,7 +116,7 @@ class ClusterDefinitionsTest {
     clusters.awaitEqual("one", "two");
     assertThat(b.primary().entries())
         .noneMatch(entry -> entry.contains("private"))
-        .filteredOn(entry -> entry.contains("first") || entry.contains("second"))
+        .filteredOn(entry -> entry.contains("\"first\"") || entry.contains("\"second\""))
         .hasSize(1);
   }
 

@@ -43,7 +43,7 @@ class ClusterReplicationTest {
 
   @Test
   void everyCommandNamesTheParameterThatIsMissing() {
-    TestSet plain = clusters.add(1, Map.of());
+    TestSet plain = clusters.add(1, Map.of("undoInNewSets", "false"));
     for (String command :
         List.of(
             "setClusterReplication: 'db', enabled: true",
