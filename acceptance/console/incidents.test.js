@@ -88,6 +88,16 @@ test("slow requests are named with where their time goes, above the charts of th
   }
 });
 
+test("a mistake is listed with the command that shows what its undo would do", async () => {
+  await a.orders.updateMany({}, { $set: { price: 0 } });
+  await open(a, "Undo");
+  const mistake = page.locator("tr", { hasText: "updateMany {} $set price" });
+  await shows(page, "Old values reach back to");
+  await shows(mistake, "shop.orders", MARKUP, "1,000", "possible");
+  const [, id] = /undo: "(\w+)"/.exec(await mistake.locator(".command code").textContent());
+  assert.equal((await a.run({ undo: id })).collections[0].restored, 1000);
+});
+
 test("the oplog archiver, and the moments that can be restored", async () => {
   startTool("backup", `tapdb://${a.node.host}`, "--follow", "--dir", join(directory, "archive"));
   await eventually(async () => (await a.run({ serverStatus: 1 })).backups.oplogAgeSeconds !== undefined);

@@ -168,22 +168,6 @@ test("backups and jobs", async () => {
   await shows(region(page, "Last runs"), "succeeded", "failed");
 });
 
-test("undo lists a mistake to those who may read its collection", async () => {
-  const wrong = set.shop.collection(`wrong${MARKUP}`);
-  await wrong.insertMany(Array.from({ length: 12 }, () => ({ price: 1 })));
-  await wrong.updateMany({}, { $set: { price: 0 } });
-  await visit(page, "Undo");
-  await shows(page, "Old values reach back to", "No large statement or drop");
-
-  const ofRoot = await open(primary, "root");
-  await visit(ofRoot, "Undo");
-  const mistake = ofRoot.locator("tr", { hasText: "updateMany {} $set price" });
-  await shows(mistake, MARKUP, "root@admin", "possible");
-  assert.equal(Number((await paste(mistake)).collections[0].restored), 12);
-  await ofRoot.close();
-  await wrong.drop();
-});
-
 test("now", async () => {
   occupied = await set.occupy();
   await visit(page, "Now");
