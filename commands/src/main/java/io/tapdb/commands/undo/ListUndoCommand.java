@@ -45,6 +45,7 @@ public final class ListUndoCommand extends Command {
     int limit = Math.clamp(arguments.count("limit", USUAL_LIMIT), 1, MAX_LIMIT);
     String wanted = arguments.string("ns", null);
     SenderRights rights = new SenderRights(invocation);
+    rights.checkList();
     Predicate<Namespace> shows =
         name ->
             (wanted == null || wanted.equals(name.database()) || wanted.equals(name.toString()))

@@ -19,11 +19,25 @@ import org.jspecify.annotations.Nullable;
 /** An undo reads and writes with the privileges of its sender. */
 record SenderRights(Invocation invocation) implements UndoRequest.Rights {
   private static final List<Action> WRITES = List.of(Action.INSERT, Action.UPDATE, Action.REMOVE);
+  private static final List<Action> LISTS =
+      List.of(Action.FIND, Action.SERVER_STATUS, Action.ANY_ACTION);
   private static final List<Action> DEFINES = List.of(Action.CREATE_INDEX, Action.COLL_MOD);
 
   @Override
   public boolean mayRead(Namespace collection) {
     return invocation.may(Action.FIND, Resource.of(collection));
+  }
+
+  /** The list also says how much is kept, so it is for those who may read something, or monitor. */
+  void checkList() {
+    boolean may =
+        !invocation.isRestricted()
+            || invocation.identity().grants().byResource().values().stream()
+                .anyMatch(actions -> LISTS.stream().anyMatch(actions::contains));
+    if (!may) {
+      throw new AccessCheck(invocation.identity(), invocation.database(), invocation.command())
+          .refusal("may read no collection");
+    }
   }
 
   @Override

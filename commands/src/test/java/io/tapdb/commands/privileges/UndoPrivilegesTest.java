@@ -42,6 +42,7 @@ class UndoPrivilegesTest {
     assertThat(Caller.code(stranger.run("admin", undo + ", apply: true}"))).isEqualTo(4);
     stranger.refused("admin", "{undo: 1, ns: 'test.c', from: {$date: 0}, until: {$date: 1}}");
     stranger.refused("admin", "{configureUndo: 1, forget: true}");
+    Caller.user(node, "eve", "insert test.c").refused("admin", "{listUndo: 1}");
   }
 
   @Test
