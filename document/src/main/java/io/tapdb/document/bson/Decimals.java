@@ -17,6 +17,11 @@ public final class Decimals {
   private static final int MIN_EXPONENT = -6176;
   private static final int MAX_EXPONENT = 6111;
 
+  /** The exponent stands above so many bits of the coefficient in the upper word. */
+  private static final int EXPONENT_SHIFT = 49;
+
+  private static final int DIGITS_OF_LONG = 18;
+
   private Decimals() {}
 
   public static Decimal128 add(Decimal128 a, Decimal128 b) {
@@ -119,7 +124,17 @@ public final class Decimals {
 
   /** The value of a finite decimal; negative zero becomes zero, as BigDecimal has none. */
   public static BigDecimal exact(Decimal128 finite) {
-    BigDecimal size = abs(finite).bigDecimalValue();
+    long high = finite.getHigh() & ~SIGN;
+    long exponent = (high >>> EXPONENT_SHIFT) + MIN_EXPONENT;
+    // the library takes a detour through arrays of bytes, also for a coefficient that fits a long
+    boolean isShort =
+        high << (Long.SIZE - EXPONENT_SHIFT) == 0
+            && exponent <= MAX_EXPONENT
+            && finite.getLow() >= 0;
+    BigDecimal size =
+        isShort
+            ? BigDecimal.valueOf(finite.getLow(), (int) -exponent)
+            : abs(finite).bigDecimalValue();
     return finite.isNegative() ? size.negate() : size;
   }
 
@@ -138,7 +153,17 @@ public final class Decimals {
     int scale = Math.clamp(rounded.scale(), -MAX_EXPONENT, -MIN_EXPONENT);
     BigDecimal fitting =
         scale == rounded.scale() ? rounded : number.setScale(scale, RoundingMode.HALF_EVEN);
-    return withSign(new Decimal128(fitting), negative);
+    return withSign(encoded(fitting), negative);
+  }
+
+  /** A number that needs no rounding, with any sign. The library would print and parse it. */
+  private static Decimal128 encoded(BigDecimal fitting) {
+    BigInteger coefficient = fitting.unscaledValue().abs();
+    long upper =
+        fitting.precision() <= DIGITS_OF_LONG ? 0 : coefficient.shiftRight(Long.SIZE).longValue();
+    long exponent = -(long) fitting.scale() - MIN_EXPONENT;
+    return Decimal128.fromIEEE754BIDEncoding(
+        exponent << EXPONENT_SHIFT | upper, coefficient.longValue());
   }
 
   /** The decimal nearest to a double, with all its digits; see also {@link Numbers#toDecimal}. */
