@@ -69,7 +69,7 @@ public final class EngineMaintenance {
    * @throws IOException when the disk is full; nothing is lost, and the call can be retried
    */
   public boolean maintain(long nowMillis) throws IOException {
-    if (isShortOfRoom() || replicated.store().maintenance().isSlowedByRemovals()) {
+    if (isShortOfRoom() || replicated.store().maintenance().slowsScans()) {
       // deletes free space, and stop costing time, only once they are flushed
       seal();
     }

@@ -245,6 +245,10 @@ public final class TestEngine {
     return engine;
   }
 
+  public PageCache cache() {
+    return cache;
+  }
+
   /** Stops accepting writes, also after a restart. */
   public void follow() {
     leads = false;

@@ -18,7 +18,8 @@ public record QueryOptions(Limits limits, Parameters parameters, ReadConcern con
   public FindRequest.Options newest(boolean allowDiskUse, boolean tailable) {
     return new FindRequest.Options(
             allowDiskUse, tailable, !parameters.notablescan.get(), sortBytes(allowDiskUse))
-        .withJoinBytes(sortBytes(true));
+        .withJoinBytes(sortBytes(true))
+        .withColumns(parameters.columnCache.get());
   }
 
   /** Whether a query may spill to disk. */

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
 
 /** A parsed accumulator of {@code $group}: creates a {@link Fold} for each group. Immutable. */
@@ -15,9 +17,16 @@ interface Accumulator {
     return start();
   }
 
-  /** Whether its folds have {@link Fold#addColumn}. */
-  default boolean readsColumn() {
-    return false;
+  /** The expression whose values are all that its folds read of a row; null if there is none. */
+  default Expression expression() {
+    return null;
+  }
+
+  /**
+   * Its folds for all groups of a table, given the {@link #expression}; null if they are objects.
+   */
+  default FoldArray forGroups(WorkMeter meter) {
+    return null;
   }
 
   /** Adds the paths that it reads from each row. */
@@ -32,8 +41,8 @@ interface Accumulator {
      */
     long add(Doc row, Variables variables);
 
-    /** Adds a range of rows without their documents; returns the growth as {@link #add} does. */
-    default long addColumn(SeriesBatches.Batch batch, int from, int to) {
+    /** Adds a row by the value of the {@link #expression}; returns the growth. */
+    default long add(Value value) {
       throw new IllegalStateException("this accumulator needs documents");
     }
 

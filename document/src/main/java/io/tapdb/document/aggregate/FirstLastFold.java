@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 
 /**
  * {@code $first} and {@code $last}: the value in the first or last row, even if it is missing
@@ -30,5 +32,10 @@ final class FirstLastFold implements ValueAccumulator.ValueFold {
   @Override
   public Value result() {
     return value;
+  }
+
+  @Override
+  public FoldArray forGroups(WorkMeter meter) {
+    return new PickArray(first ? PickArray.Rule.FIRST : PickArray.Rule.LAST, Collation.SIMPLE);
   }
 }

@@ -15,14 +15,14 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.ValueLimits;
 import io.tapdb.document.expression.Variables;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** The parsed accumulator fields of {@code $group}; builds the resulting documents. */
 final class GroupFields {
-  private static final int OBJECT_OVERHEAD_BYTES = 96;
 
   private final Set<String> names = new LinkedHashSet<>();
   private final List<Accumulator> accumulators = new ArrayList<>();
@@ -31,11 +31,9 @@ final class GroupFields {
   final class Folds {
     private final Accumulator.Fold[] folds;
 
-    private Folds(Function<Accumulator, Accumulator.Fold> start) {
+    private Folds(IntFunction<Accumulator.Fold> start) {
       this.folds = new Accumulator.Fold[accumulators.size()];
-      for (int i = 0; i < folds.length; i++) {
-        folds[i] = start.apply(accumulators.get(i));
-      }
+      Arrays.setAll(folds, start);
     }
 
     /** Adds a row; returns the growth in bytes of the memory held. */
@@ -49,24 +47,10 @@ final class GroupFields {
     }
 
     /**
-     * Adds a range of rows from their columns; returns the growth in bytes of the memory held.
-     * Requires {@link #allReadColumns}.
-     */
-    long addColumns(SeriesBatches.Batch batch, int from, int to, Operation operation) {
-      long grown = 0;
-      for (Accumulator.Fold fold : folds) {
-        operation.meter().count((long) Long.BYTES * (to - from));
-        grown += fold.addColumn(batch, from, to);
-        reserveIfLarge(grown, operation);
-      }
-      return grown;
-    }
-
-    /**
      * Reserves memory for the growth so far. The caller charges the total only after the last
      * accumulator, and by then each of them may have copied a large row.
      */
-    private static void reserveIfLarge(long grown, Operation operation) {
+    static void reserveIfLarge(long grown, Operation operation) {
       if (grown >= MemoryClaim.STEP_BYTES) {
         operation.memory().growReusable(grown, "the accumulators of a group");
       }
@@ -79,7 +63,7 @@ final class GroupFields {
     }
 
     private Doc document(Value id, MemoryClaim claim) {
-      DocWriter writer = new DocWriter(128);
+      DocWriter writer = new DocWriter(64);
       writer.put("_id", ValueLimits.checkNesting(id));
       int i = 0;
       for (String name : names) {
@@ -94,16 +78,20 @@ final class GroupFields {
   }
 
   Folds start() {
-    return new Folds(Accumulator::start);
+    return new Folds(i -> accumulators.get(i).start());
   }
 
   Folds start(Value key, Variables variables) {
-    return new Folds(accumulator -> accumulator.start(key, variables));
+    return new Folds(i -> accumulators.get(i).start(key, variables));
   }
 
-  /** Approximate memory in bytes of a group before its first row. */
-  long bytesPerGroup() {
-    return OBJECT_OVERHEAD_BYTES * (1L + accumulators.size());
+  /** Goes on with a fold for each of its {@link #accumulators}. */
+  Folds resume(IntFunction<Accumulator.Fold> folds) {
+    return new Folds(folds);
+  }
+
+  List<Accumulator> accumulators() {
+    return accumulators;
   }
 
   void add(String name, Value specification, ParseContext context) {
@@ -144,11 +132,6 @@ final class GroupFields {
     }
     names.add(name);
     accumulators.add(parser.parse(operand, context));
-  }
-
-  /** Whether no accumulator needs rows as documents. */
-  boolean allReadColumns() {
-    return accumulators.stream().allMatch(Accumulator::readsColumn);
   }
 
   boolean isEmpty() {

@@ -5,6 +5,8 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.BatchSink;
+import io.tapdb.document.batch.Selections;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -47,7 +49,22 @@ record Match(Filter filter, Set<Filter> copied) implements Stage {
 
   @Override
   public Rows apply(Rows input, StageContext context) {
-    return new TransformedRows(input, context.operation()) {
+    return new PassingRows(input, context.operation()) {
+      @Override
+      BatchSink before(BatchSink next) {
+        if (!Filters.readsBatches(filter)) {
+          return null;
+        }
+        return next.behind(
+            "$match",
+            union(next.fields(), Filters.dependencies(filter).fields()),
+            batch -> {
+              int[] rows = filter.matching(batch);
+              BatchSink.Prepared prepared = next.prepare(batch.select(rows));
+              return () -> Selections.within(rows, prepared.commit());
+            });
+      }
+
       @Override
       public Doc next() {
         Doc row = pull();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 
@@ -34,5 +35,10 @@ final class MinMaxFold implements ValueAccumulator.ValueFold {
   @Override
   public Value result() {
     return best;
+  }
+
+  @Override
+  public FoldArray forGroups(WorkMeter meter) {
+    return new PickArray(direction < 0 ? PickArray.Rule.LEAST : PickArray.Rule.GREATEST, collation);
   }
 }

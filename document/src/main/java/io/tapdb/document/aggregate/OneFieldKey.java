@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Distinct;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -31,9 +34,18 @@ record OneFieldKey(String name, Expression value) implements Expression {
 
   @Override
   public Value evaluate(Doc root, Variables variables) {
-    Value found = value.evaluate(root, variables);
+    return keyOf(value.evaluate(root, variables));
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    ValueVector[] found = {value.evaluateAll(batch, variables)};
+    return Distinct.map(batch.size(), found, each -> keyOf(each[0]), batch.work());
+  }
+
+  private Value keyOf(Value found) {
     return Value.of(
-        new DocWriter()
+        new DocWriter(found.length() + 24)
             .put(name, found.isMissing() ? Value.NULL : ValueLimits.checkNesting(found))
             .build());
   }

@@ -32,7 +32,7 @@ public final class PathValues {
   }
 
   /** Passes on a value, or the elements of an array. */
-  static void elements(Value value, Consumer<Value> into) {
+  public static void elements(Value value, Consumer<Value> into) {
     if (value.isArray()) {
       FieldCursor element = value.doc().fields();
       while (element.next()) {

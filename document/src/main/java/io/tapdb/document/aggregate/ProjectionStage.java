@@ -6,6 +6,7 @@ import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.BatchSink;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -14,6 +15,7 @@ import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.MovedFilters;
@@ -21,6 +23,7 @@ import io.tapdb.document.filter.PathFilter;
 import io.tapdb.document.projection.Projection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * {@code $project}, {@code $addFields}, {@code $set} and {@code $unset}: applies a projection to
@@ -87,8 +90,17 @@ record ProjectionStage(String name, Value specification, Projection projection) 
 
   @Override
   public Rows apply(Rows input, StageContext context) {
-    return new TransformedRows(input, context.operation()) {
+    return new PassingRows(input, context.operation()) {
       private final Variables variables = new Variables(context.operation());
+
+      @Override
+      BatchSink before(BatchSink next) {
+        Set<String> fields =
+            ExpressionText.varies(specification) ? null : projection.fieldsFor(next.fields());
+        return fields == null
+            ? null
+            : next.behind(name, fields, batch -> next.prepare(projection.apply(batch)));
+      }
 
       @Override
       public Doc next() {

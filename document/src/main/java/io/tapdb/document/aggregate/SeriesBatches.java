@@ -2,26 +2,26 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.Rows;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.BatchWork;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
-import java.util.function.IntFunction;
 
 /** Measurements that come series by series, and can be read as columns instead of documents. */
 public interface SeriesBatches extends Rows {
   /** One or more rows of a series, in the order of the query. */
-  interface Batch {
-    int size();
+  abstract class Measurements extends Batch {
+    protected Measurements(int size, BatchWork work) {
+      super(size, work);
+    }
 
-    long time(int row);
+    public abstract long time(int row);
 
     /** At least the fields that the pipeline reads. */
-    Doc document(int row);
-
-    /** The values of a field at the top, by row. */
-    IntFunction<Value> values(String field);
+    public abstract Doc document(int row);
 
     /** The meta field, which has the same bytes in all rows; it may be missing. */
-    Value meta();
+    public abstract Value meta();
   }
 
   /**
@@ -29,5 +29,5 @@ public interface SeriesBatches extends Rows {
    *
    * @param sameSeries whether to stop at the end of the series of the last batch
    */
-  Batch nextBatch(boolean sameSeries);
+  Measurements nextBatch(boolean sameSeries);
 }

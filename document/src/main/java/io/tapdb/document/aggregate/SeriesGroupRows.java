@@ -2,6 +2,9 @@
 package io.tapdb.document.aggregate;
 
 import io.tapdb.document.bson.Value;
+import io.tapdb.document.expression.Expression;
+import io.tapdb.document.expression.Variables;
+import java.util.Arrays;
 
 /**
  * Runs {@code $group} over the batches of a time series collection. The key is computed once for
@@ -12,12 +15,13 @@ final class SeriesGroupRows extends GroupRows {
   private final SeriesGroup stage;
   private final SeriesBatches input;
   private final boolean readsColumns;
+  private final Variables variables;
 
   /**
    * The cached group of all rows with {@link #meta} and a time from {@link #since} to {@link
-   * #until}, inclusive; null if none is cached.
+   * #until}, inclusive; -1 if none is cached.
    */
-  private GroupFields.Folds current;
+  private int current = -1;
 
   private Value meta;
   private long since;
@@ -27,38 +31,56 @@ final class SeriesGroupRows extends GroupRows {
     super(stage.group(), input, context);
     this.stage = stage;
     this.input = input;
-    this.readsColumns = stage.group().fields().allReadColumns();
+    this.readsColumns =
+        stage.group().fields().accumulators().stream()
+            .map(Accumulator::expression)
+            .allMatch(SeriesGroupRows::isColumn);
+    this.variables = new Variables(context.operation());
+  }
+
+  /** Such an operand cannot fail, and takes no more memory than the batch has paid for. */
+  private static boolean isColumn(Expression operand) {
+    return operand != null
+        && (operand.constant() == null
+            ? operand.topField() != null
+            : operand.constant().isNumber());
   }
 
   /** Groups the next series, or else all input; returns whether further groups may follow. */
   @Override
   boolean consume() {
     boolean oneSeriesAtATime = stage.demand().groupsWithinSeries();
-    SeriesBatches.Batch batch = input.nextBatch(/* sameSeries= */ false);
+    SeriesBatches.Measurements batch = input.nextBatch(/* sameSeries= */ false);
     boolean found = batch != null;
     for (; batch != null; batch = input.nextBatch(/* sameSeries= */ oneSeriesAtATime)) {
       addAll(batch);
     }
-    current = null;
+    current = -1;
     meta = null;
     return found && oneSeriesAtATime;
   }
 
-  private void addAll(SeriesBatches.Batch batch) {
-    if (current != null && !meta.sameBytes(batch.meta())) {
-      current = null;
+  private void addAll(SeriesBatches.Measurements batch) {
+    if (current >= 0 && !meta.sameBytes(batch.meta())) {
+      current = -1;
     }
+    GroupOperands operands = null;
+    int[] groups = new int[batch.size()];
     int row = 0;
     while (row < batch.size()) {
       step();
-      if (current == null || isFull() || !isInCurrentRange(batch.time(row))) {
+      if (current < 0 || isFull() || !isInCurrentRange(batch.time(row))) {
         lookUpGroupAndAdd(batch, row++);
-      } else if (readsColumns) {
+      } else if (readsColumns && batch.size() > 1) {
         int from = row++;
         while (row < batch.size() && isInCurrentRange(batch.time(row))) {
           row++;
         }
-        grow(current.addColumns(batch, from, row, operation()));
+        if (operands == null) {
+          operands = new GroupOperands(stage.group().fields().accumulators(), batch, variables);
+        }
+        Arrays.fill(groups, from, row, current);
+        addAll(groups, operands, from, row);
       } else {
         addTo(current, counted(batch.document(row++)));
       }
@@ -73,8 +95,8 @@ final class SeriesGroupRows extends GroupRows {
    * Adds a row by computing its key. Caches its group if the key is known to stay the same for a
    * range of times, such as the hour of a {@code $dateTrunc}.
    */
-  private void lookUpGroupAndAdd(SeriesBatches.Batch batch, int row) {
-    GroupFields.Folds group = add(counted(batch.document(row)));
+  private void lookUpGroupAndAdd(SeriesBatches.Measurements batch, int row) {
+    int group = add(counted(batch.document(row)));
     boolean isKeyRangeKnown = stage.timeSteps() != null;
     if (isKeyRangeKnown) {
       current = group;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import io.tapdb.document.expression.ValueLimits;
@@ -10,10 +11,12 @@ import java.util.TreeSet;
 final class SetFold implements ValueAccumulator.ValueFold {
   private static final int OVERHEAD = 96;
 
+  private final Collation collation;
   private final TreeSet<Value> values;
   private long bytes;
 
   SetFold(Collation collation) {
+    this.collation = collation;
     this.values = new TreeSet<>(collation);
   }
 
@@ -31,5 +34,10 @@ final class SetFold implements ValueAccumulator.ValueFold {
   @Override
   public Value result() {
     return Value.arrayOf(values);
+  }
+
+  @Override
+  public FoldArray forGroups(WorkMeter meter) {
+    return new SetArray(collation, meter);
   }
 }

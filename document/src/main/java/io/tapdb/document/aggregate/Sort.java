@@ -57,6 +57,7 @@ record Sort(SortPattern pattern, long limit) implements Stage {
                 new Sorter.Settings(
                     pattern, limit, context.memoryBytes(), context.spill(), context.operation()));
         try {
+          takeBatches(sorter::preselection);
           for (Doc row = pull(); row != null; row = pull()) {
             sorter.add(row);
           }

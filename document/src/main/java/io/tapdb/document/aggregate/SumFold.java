@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.NumberSum;
 
 /** {@code $sum}: the sum of the numeric values. */
 final class SumFold implements ValueAccumulator.ValueFold {
-  private final NumberSum sum = new NumberSum();
+  private final NumberSum sum;
+
+  SumFold() {
+    this(new NumberSum());
+  }
+
+  SumFold(NumberSum sum) {
+    this.sum = sum;
+  }
 
   @Override
   public long add(Value value) {
@@ -19,5 +28,10 @@ final class SumFold implements ValueAccumulator.ValueFold {
   @Override
   public Value result() {
     return sum.result();
+  }
+
+  @Override
+  public FoldArray forGroups(WorkMeter meter) {
+    return new SumArray(false);
   }
 }

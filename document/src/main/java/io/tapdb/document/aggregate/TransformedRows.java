@@ -6,7 +6,10 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.BatchSink;
+import io.tapdb.document.batch.BatchSource;
 import io.tapdb.document.bson.Doc;
+import java.util.function.Supplier;
 
 /** Rows computed from input rows; closing them closes the input. */
 abstract class TransformedRows implements Rows {
@@ -26,6 +29,13 @@ abstract class TransformedRows implements Rows {
   final Doc pull() {
     step();
     return counted(input.next());
+  }
+
+  /** Lets the input hand batches to a sink during {@link #pull}, if it has any. */
+  final void takeBatches(Supplier<BatchSink> sink) {
+    if (input instanceof BatchSource source) {
+      source.feed(sink);
+    }
   }
 
   /** Counts the work and memory of a row of the input, which may be null. */

@@ -8,6 +8,7 @@ import io.tapdb.document.QueryPaths;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.BatchSink;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocEdits;
@@ -19,6 +20,7 @@ import io.tapdb.document.bson.Metadata;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.ValueLimits;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** {@code $unwind}: one row per element of an array. */
@@ -122,7 +124,7 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
     return new Unwound(input, context.operation(), needed);
   }
 
-  private final class Unwound extends TransformedRows {
+  private final class Unwound extends PassingRows {
     private final WorkMeter meter;
     private final Supplier<Dependencies> needed;
     private long arrays;
@@ -148,6 +150,21 @@ record Unwind(Value specification, FieldPath path, FieldPath indexPath, boolean 
       super(input, operation);
       this.meter = operation.meter();
       this.needed = needed;
+    }
+
+    @Override
+    BatchSink before(BatchSink next) {
+      if (!path.isLast() || indexPath != null) {
+        return null;
+      }
+      return next.behind(
+          "$unwind",
+          union(next.fields(), Set.of(path.first())),
+          batch -> {
+            UnwoundBatch unwound = UnwoundBatch.of(batch, path, preserve);
+            BatchSink.Prepared prepared = next.prepare(unwound);
+            return () -> unwound.parentsOf(prepared.commit());
+          });
     }
 
     @Override

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.aggregate;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.Variables;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** An accumulator over the values of one expression. */
@@ -21,17 +21,25 @@ record ValueAccumulator(Expression expression, Supplier<ValueFold> folds) implem
     long add(Value value);
 
     Value result();
+
+    /** An empty array of such folds; null if there is none. */
+    default FoldArray forGroups(WorkMeter meter) {
+      return null;
+    }
   }
 
   @Override
-  public boolean readsColumn() {
-    Value constant = expression.constant();
-    return constant == null ? expression.topField() != null : constant.isNumber();
+  public FoldArray forGroups(WorkMeter meter) {
+    return folds.get().forGroups(meter);
   }
 
   @Override
   public Fold start() {
-    ValueFold fold = folds.get();
+    return resume(folds.get());
+  }
+
+  /** Goes on with a fold. */
+  Fold resume(ValueFold fold) {
     return new Fold() {
       @Override
       public long add(Doc row, Variables variables) {
@@ -39,15 +47,8 @@ record ValueAccumulator(Expression expression, Supplier<ValueFold> folds) implem
       }
 
       @Override
-      public long addColumn(SeriesBatches.Batch batch, int from, int to) {
-        Value constant = expression.constant();
-        IntFunction<Value> values =
-            constant == null ? batch.values(expression.topField()) : row -> constant;
-        long grown = 0;
-        for (int row = from; row < to; row++) {
-          grown += fold.add(values.apply(row));
-        }
-        return grown;
+      public long add(Value value) {
+        return fold.add(value);
       }
 
       @Override

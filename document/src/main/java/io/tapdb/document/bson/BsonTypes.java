@@ -104,6 +104,11 @@ public final class BsonTypes {
     return (type >= DOUBLE && type <= DECIMAL128) || type == MIN_KEY || type == MAX_KEY;
   }
 
+  /** Whether it is that of null, undefined or a missing value. */
+  public static boolean isNullish(byte type) {
+    return type == NULL || type == MISSING || type == UNDEFINED;
+  }
+
   /** Whether values of this type are compared as numbers. */
   public static boolean isNumber(byte type) {
     return type == INT32 || type == INT64 || type == DOUBLE || type == DECIMAL128;

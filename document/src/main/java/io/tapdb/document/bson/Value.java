@@ -156,7 +156,7 @@ public final class Value {
 
   /** Whether this is null, undefined or missing: what {@code {field: null}} matches. */
   public boolean isNullish() {
-    return type == BsonTypes.NULL || type == BsonTypes.MISSING || type == BsonTypes.UNDEFINED;
+    return BsonTypes.isNullish(type);
   }
 
   public boolean isNumber() {

@@ -24,10 +24,10 @@ final class ArithmeticOperators {
   private ArithmeticOperators() {}
 
   static void register(OperatorRegistry registry) {
-    registry.untilNull("$add", ArithmeticOperators::add);
-    registry.binary("$subtract", ArithmeticOperators::subtract);
+    registry.untilNull("$add", new Kernel.Typed(ArithmeticOperators::add, ArithmeticKernels::add));
+    registry.binary("$subtract", ArithmeticOperators::subtract, ArithmeticKernels::subtract);
     registry.special("$multiply", ArithmeticOperators::parseProduct);
-    registry.binary("$divide", ArithmeticOperators::divide);
+    registry.binary("$divide", ArithmeticOperators::divide, ArithmeticKernels::divide);
     registry.fixed(
         "$mod", 2, (operands, variables) -> remainder(operands[0], operands[1], variables));
   }
@@ -148,7 +148,10 @@ final class ArithmeticOperators {
       operands = Arrays.copyOfRange(operands, constants - 1, operands.length);
       operands[0] = Call.untilNull(ArithmeticOperators::multiply, leading, parser.context());
     }
-    return Call.untilNull(ArithmeticOperators::multiply, operands, parser.context());
+    return Call.untilNull(
+        new Kernel.Typed(ArithmeticOperators::multiply, ArithmeticKernels::multiply),
+        operands,
+        parser.context());
   }
 
   private static Value multiply(Value[] operands, Variables variables) {

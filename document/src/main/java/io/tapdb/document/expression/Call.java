@@ -2,9 +2,15 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Distinct;
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
+import io.tapdb.document.batch.VectorBuilder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 import java.util.Arrays;
+import java.util.function.Function;
 
 /** An operator that evaluates its operands and applies a function to their values. */
 final class Call implements Expression {
@@ -93,6 +99,50 @@ final class Call implements Expression {
       }
     }
     return function.apply(values, variables);
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    ValueVector[] values = new ValueVector[operands.length];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = operands[i] == null ? null : operands[i].evaluateAll(batch, variables);
+    }
+    batch.work().holdRows(batch.size());
+    Function<Value[], Value> each = distinct -> apply(distinct, variables);
+    if (function.kernel() == null) {
+      return Distinct.map(batch.size(), values, each, batch.work());
+    }
+    VectorBuilder results = new VectorBuilder(batch.size());
+    boolean[] left = new boolean[batch.size()];
+    function.kernel().apply(values, results, left);
+    int[] rest = Selections.marked(left, true);
+    if (rest.length > 0) {
+      for (int i = 0; i < values.length; i++) {
+        batch.work().holdRows(rest.length);
+        values[i] = values[i].select(rest);
+      }
+      results.setAll(rest, Distinct.map(rest.length, values, each, batch.work()));
+    }
+    return results.build();
+  }
+
+  /** Applies the function to operands that have all been evaluated. */
+  private Value apply(Value[] values, Variables variables) {
+    int used = 0;
+    boolean ended = false;
+    for (; used < values.length && !ended; used++) {
+      if (values[used] != null) {
+        variables.countOperand(values[used]);
+        ended = endsAtNull && values[used].isNullish();
+      }
+    }
+    long before = variables.enter();
+    try {
+      return variables.keepOnly(
+          function.apply(ended ? Arrays.copyOf(values, used) : values, variables), before);
+    } finally {
+      variables.leave();
+    }
   }
 
   @Override

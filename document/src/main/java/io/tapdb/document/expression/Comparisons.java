@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.batch.VectorOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
@@ -32,9 +33,25 @@ final class Comparisons {
     registry.fixed(
         name,
         2,
-        ComparingFunction.of(
-            (operands, variables, collation) ->
-                Value.of(holds.test(compare(operands[0], operands[1], collation)))));
+        new Kernel.Typed(
+            ComparingFunction.of(
+                (operands, variables, collation) ->
+                    Value.of(holds.test(compare(operands[0], operands[1], collation)))),
+            kernel(holds)));
+  }
+
+  private static Kernel kernel(IntPredicate holds) {
+    int outcomes =
+        (holds.test(-1) ? VectorOrder.LESS : 0)
+            | (holds.test(0) ? VectorOrder.EQUAL : 0)
+            | (holds.test(1) ? VectorOrder.GREATER : 0);
+    return (operands, results, left) -> {
+      byte[] orders = VectorOrder.compare(operands[0], operands[1]);
+      for (int row = 0; row < left.length; row++) {
+        results.set(row, BsonTypes.BOOLEAN, Integer.signum(orders[row] & outcomes));
+        left[row] = orders[row] == VectorOrder.UNDECIDED;
+      }
+    };
   }
 
   static int compare(Value a, Value b, Collation collation) {

@@ -4,6 +4,10 @@ package io.tapdb.document.expression;
 import io.tapdb.document.AnyErrorCode;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
+import io.tapdb.document.batch.VectorBuilder;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -112,6 +116,30 @@ final class Conditionals implements Expression {
           "$switch could not find a matching branch for an input, and no default was specified.");
     }
     return otherwise.evaluate(root, variables);
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    batch.work().holdRows(batch.size());
+    VectorBuilder values = new VectorBuilder(batch.size());
+    int[] open = Selections.all(batch.size());
+    for (int i = 0; i < conditions.length && open.length > 0; i++) {
+      int[] holding = Truth.rows(conditions[i].evaluateAll(batch.select(open), variables), true);
+      if (holding.length > 0) {
+        int[] rows = Selections.within(open, holding);
+        values.setAll(rows, results[i].evaluateAll(batch.select(rows), variables));
+        open = Selections.within(open, Selections.without(holding, open.length));
+      }
+    }
+    if (open.length > 0) {
+      Batch rest = batch.select(open);
+      values.setAll(
+          open,
+          otherwise == null
+              ? Expression.super.evaluateAll(rest, variables)
+              : otherwise.evaluateAll(rest, variables));
+    }
+    return values.build();
   }
 
   @Override

@@ -221,7 +221,7 @@ public final class ExpressionParser {
           ErrorCode.INVALID_PIPELINE_OPERATOR,
           "Unrecognized expression '" + name + "'" + LeftOut.because(name));
     }
-    return operator.parse(argument, this);
+    return DateSteps.around(operator.parse(argument, this), name, document);
   }
 
   private Expression object(Doc document) {

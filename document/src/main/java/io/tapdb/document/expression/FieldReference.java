@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -37,6 +39,12 @@ final class FieldReference implements Expression {
       return in(root, 0, variables);
     }
     return under(base.evaluate(root, variables), 0, variables);
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    ValueVector values = base == RootReference.ROOT ? batch.values(path) : null;
+    return values == null ? Expression.super.evaluateAll(batch, variables) : values;
   }
 
   @Override

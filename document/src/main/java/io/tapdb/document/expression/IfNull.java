@@ -3,6 +3,11 @@ package io.tapdb.document.expression;
 
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
+import io.tapdb.document.batch.VectorBuilder;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
 
@@ -43,6 +48,21 @@ final class IfNull implements Expression {
       }
     }
     return operands[operands.length - 1].evaluate(root, variables);
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    batch.work().holdRows(batch.size());
+    VectorBuilder found = new VectorBuilder(batch.size());
+    int[] open = Selections.all(batch.size());
+    for (int i = 0; i < operands.length && open.length > 0; i++) {
+      ValueVector values = operands[i].evaluateAll(batch.select(open), variables);
+      found.setAll(open, values);
+      open =
+          Selections.within(
+              open, Selections.where(open.length, row -> BsonTypes.isNullish(values.type(row))));
+    }
+    return found.build();
   }
 
   @Override

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.Value;
+import java.util.Arrays;
 
 /** {@code $and} and {@code $or}, which short-circuit, and {@code $not}. */
 final class Logic implements Expression {
@@ -40,6 +45,22 @@ final class Logic implements Expression {
       }
     }
     return Value.of(!decisive);
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    int[] open = Selections.all(batch.size());
+    for (int i = 0; i < operands.length && open.length > 0; i++) {
+      ValueVector values = operands[i].evaluateAll(batch.select(open), variables);
+      open = Selections.within(open, Truth.rows(values, !decisive));
+    }
+    batch.work().holdRows(batch.size());
+    long[] truths = new long[batch.size()];
+    Arrays.fill(truths, decisive ? 1 : 0);
+    for (int row : open) {
+      truths[row] ^= 1;
+    }
+    return ValueVector.of(BsonTypes.BOOLEAN, truths);
   }
 
   @Override

@@ -2,9 +2,14 @@
 package io.tapdb.document.expression;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.BatchWork;
+import io.tapdb.document.batch.Distinct;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
+import java.util.Arrays;
 import java.util.List;
 
 /** An object literal whose values are expressions; missing values are omitted. */
@@ -33,6 +38,28 @@ final class ObjectExpression extends ScopedExpression {
       ValueLimits.checkBytes((long) writer.size() + value.length());
       variables.holdInBuffer((long) names[i].length() + value.length());
       writer.put(names[i], ValueLimits.checkNesting(value));
+    }
+    return Value.of(writer.build());
+  }
+
+  @Override
+  public ValueVector evaluateAll(Batch batch, Variables variables) {
+    ValueVector[] fields = new ValueVector[values.length];
+    Arrays.setAll(fields, i -> values[i].evaluateAll(batch, variables));
+    batch.work().holdRows(batch.size());
+    return Distinct.map(batch.size(), fields, each -> objectOf(each, batch.work()), batch.work());
+  }
+
+  private Value objectOf(Value[] fields, BatchWork work) {
+    int bytes = Doc.EMPTY.length();
+    for (int i = 0; i < names.length; i++) {
+      // before the buffer is made, since many fields may have one long value
+      work.hold(fields[i].length());
+      bytes += 2 + names[i].length() + fields[i].length();
+    }
+    DocWriter writer = new DocWriter(bytes + bytes / 4);
+    for (int i = 0; i < names.length; i++) {
+      writer.put(names[i], ValueLimits.checkNesting(fields[i]));
     }
     return Value.of(writer.build());
   }

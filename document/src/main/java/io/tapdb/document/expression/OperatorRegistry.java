@@ -53,6 +53,14 @@ final class OperatorRegistry {
     fixed(name, 2, (operands, variables) -> function.apply(operands[0], operands[1]));
   }
 
+  void binary(String name, Binary function, Kernel kernel) {
+    fixed(
+        name,
+        2,
+        new Kernel.Typed(
+            (operands, variables) -> function.apply(operands[0], operands[1]), kernel));
+  }
+
   /** An operator with a fixed number of operands. */
   void fixed(String name, int count, ValueFunction function) {
     fixed(name, count, QueryErrorCode.WRONG_OPERAND_COUNT, function);

@@ -12,7 +12,8 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Tells for how long an expression keeps its value while a date field grows and all else stays the
- * same. It knows {@code $dateTrunc} and the parts of dates, inside of any other operators.
+ * same. It knows {@code $dateTrunc}, {@code $dateToString} and the parts of dates, inside of any
+ * other operators.
  */
 public final class TimeSteps {
   /** Their values may differ although the fields that the text names do not. */
@@ -66,6 +67,14 @@ public final class TimeSteps {
     }
   }
 
+  /** Whether an operator may have steps. */
+  static boolean knows(String operator) {
+    return switch (operator) {
+      case "$dateTrunc", "$dateToString", "$minute", "$hour" -> true;
+      default -> PARTS_OF_DAYS.contains(operator);
+    };
+  }
+
   /** A date up to which, inclusively, the value is the same as at this one. */
   public long sameUntil(long date) {
     long until = Long.MAX_VALUE;
@@ -105,9 +114,21 @@ public final class TimeSteps {
     Zone zone = options.has("timezone") ? Zone.of(options.get("timezone")) : Zone.UTC;
     return switch (operator) {
       case "$dateTrunc" -> DateTruncation.restOfBin(options, zone);
+      case "$dateToString" -> restOfText(options.get("format"), zone);
       case "$minute" -> date -> zone.restOf(DateUnit.MINUTE, date);
       case "$hour" -> date -> zone.restOf(DateUnit.HOUR, date);
       default -> PARTS_OF_DAYS.contains(operator) ? date -> zone.restOf(DateUnit.DAY, date) : null;
     };
+  }
+
+  /** The steps of the finest unit that a format shows; null if it may show seconds. */
+  private static LongUnaryOperator restOfText(Value format, Zone zone) {
+    String text = format.isString() ? format.string() : "%S";
+    if (text.contains("%S") || text.contains("%L")) {
+      return null;
+    }
+    DateUnit unit =
+        text.contains("%M") ? DateUnit.MINUTE : text.contains("%H") ? DateUnit.HOUR : DateUnit.DAY;
+    return date -> zone.restOf(unit, date);
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.expression;
 
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
@@ -19,5 +21,15 @@ public final class Truth {
       case BsonTypes.DECIMAL128 -> Numbers.compare(value, Value.of(0)) != 0;
       default -> true;
     };
+  }
+
+  /** The rows of a vector that are true, or those that are not. */
+  public static int[] rows(ValueVector values, boolean wanted) {
+    boolean[] marks = new boolean[values.size()];
+    for (int row = 0; row < marks.length; row++) {
+      marks[row] =
+          values.type(row) == BsonTypes.BOOLEAN ? values.bits(row) != 0 : of(values.value(row));
+    }
+    return Selections.marked(marks, wanted);
   }
 }

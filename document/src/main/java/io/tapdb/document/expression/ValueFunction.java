@@ -19,4 +19,9 @@ interface ValueFunction {
   default ValueFunction with(Collation collation) {
     return this;
   }
+
+  /** Its loop over vectors, or null. */
+  default Kernel kernel() {
+    return null;
+  }
 }

@@ -2,6 +2,7 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.Batch;
 import io.tapdb.document.bson.Doc;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,11 @@ public final class And extends LogicalFilter {
       }
     }
     return true;
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    return rowsWhereAll(true, batch);
   }
 
   /** Asks only as many children for a position as it takes, in the order of their precedence. */

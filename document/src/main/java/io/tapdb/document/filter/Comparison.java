@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.batch.VectorOrder;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Numbers;
@@ -68,6 +69,12 @@ final class Comparison implements ValueMatcher {
     }
     int order = BsonOrder.compare(collation.comparable(value), bound);
     return order == 0 ? side.inclusive : (order < 0) == side.below;
+  }
+
+  @Override
+  public int outcomes() {
+    return (side.below ? VectorOrder.LESS : VectorOrder.GREATER)
+        | (side.inclusive ? VectorOrder.EQUAL : 0);
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.batch.VectorOrder;
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.FieldCursor;
 import io.tapdb.document.bson.Value;
@@ -29,6 +30,11 @@ final class Equality implements ValueMatcher {
       return nulls != null && nulls.contain(value);
     }
     return BsonOrder.equal(collation.comparable(value), comparable);
+  }
+
+  @Override
+  public int outcomes() {
+    return VectorOrder.EQUAL;
   }
 
   /** The collation by which values are made comparable. */

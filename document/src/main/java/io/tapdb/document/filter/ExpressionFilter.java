@@ -2,6 +2,7 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.Operation;
+import io.tapdb.document.batch.Batch;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.Value;
@@ -90,6 +91,11 @@ final class ExpressionFilter implements Filter {
     Variables variables = new Variables(operation, randomness.apply(document));
     variables.meter().pass(random ? document.length() : 0);
     return Truth.of(expression.evaluate(document, variables));
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    return Truth.rows(expression.evaluateAll(batch, new Variables(batch.work())), true);
   }
 
   @Override

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Distinct;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
@@ -9,6 +12,7 @@ import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.expression.Expression;
 import io.tapdb.document.expression.ParseContext;
+import io.tapdb.document.expression.Truth;
 import io.tapdb.document.expression.Variables;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +92,20 @@ public final class FieldComparison implements Filter {
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     Variables variables = new Variables(field.context().operation());
-    Value value = field.value().evaluate(document, variables);
+    return admits(field.value().evaluate(document, variables), variables);
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    Variables variables = new Variables(batch.work());
+    ValueVector[] found = {field.value().evaluateAll(batch, variables)};
+    return Truth.rows(
+        Distinct.map(
+            batch.size(), found, each -> Value.of(admits(each[0], variables)), batch.work()),
+        true);
+  }
+
+  private boolean admits(Value value, Variables variables) {
     if (value.isMissing()) {
       return admitsMissing();
     }

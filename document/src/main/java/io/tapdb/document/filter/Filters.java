@@ -7,6 +7,7 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.expression.Dependencies;
+import io.tapdb.document.expression.ExpressionText;
 import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.schema.Schema;
 import java.util.ArrayList;
@@ -84,6 +85,22 @@ public final class Filters {
     Dependencies needed = new Dependencies();
     filter.addDependencies(needed);
     return needed;
+  }
+
+  /** Whether a filter can test batches: it reads named fields, without chance or JavaScript. */
+  public static boolean readsBatches(Filter filter) {
+    return isRepeatable(filter) && !dependencies(filter).isWhole();
+  }
+
+  private static boolean isRepeatable(Filter filter) {
+    if (filter instanceof LogicalFilter || filter instanceof Not) {
+      return filter.children().stream().allMatch(Filters::isRepeatable);
+    }
+    return filter instanceof ExpressionFilter expression
+        ? !ExpressionText.varies(expression.text())
+        : filter instanceof PathFilter
+            || filter instanceof FieldComparison
+            || filter instanceof Always;
   }
 
   /** The most conditions that one test of a document runs. A list of values counts as one. */

@@ -3,6 +3,7 @@ package io.tapdb.document.filter;
 
 import io.tapdb.document.bson.BsonOrder;
 import io.tapdb.document.bson.BsonTypes;
+import io.tapdb.document.bson.Numbers;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.AbstractList;
@@ -118,6 +119,21 @@ public final class Intervals {
       }
     }
     return from;
+  }
+
+  /** The closed range around them, if it has only numbers, dates or ObjectIds; otherwise null. */
+  public Interval span() {
+    if (list.isEmpty()) {
+      return null;
+    }
+    Value low = list.getFirst().low();
+    Value high = list.getLast().high();
+    boolean ofOneKind =
+        low.isNumber()
+            ? high.isNumber() && !Numbers.isNaN(low)
+            : low.type() == high.type()
+                && (low.type() == BsonTypes.DATE || low.type() == BsonTypes.OBJECT_ID);
+    return ofOneKind ? Interval.closed(low, high) : null;
   }
 
   /** Whether each of the intervals is a single value. */

@@ -2,6 +2,8 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.expression.Dependencies;
 import java.util.ArrayList;
@@ -40,6 +42,19 @@ abstract sealed class LogicalFilter implements Filter permits And, Or, Nor {
       tests = made;
     }
     return made;
+  }
+
+  /** The rows that all its filters match, or those that none does. */
+  final int[] rowsWhereAll(boolean match, Batch batch) {
+    int[] open = Selections.all(batch.size());
+    for (Filter child : tests()) {
+      if (open.length > 0) {
+        batch.work().meter().count(open.length);
+        int[] matches = child.matching(batch.select(open));
+        open = Selections.within(open, match ? matches : Selections.without(matches, open.length));
+      }
+    }
+    return open;
   }
 
   final String operator() {

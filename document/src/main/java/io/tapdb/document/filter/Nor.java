@@ -2,6 +2,7 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.Batch;
 import io.tapdb.document.bson.Doc;
 import java.util.List;
 
@@ -20,5 +21,10 @@ public final class Nor extends LogicalFilter {
       }
     }
     return true;
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    return rowsWhereAll(false, batch);
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.expression.Dependencies;
@@ -20,6 +22,11 @@ public final class Not implements Filter {
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     return !child.matches(document, null);
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    return Selections.without(child.matching(batch), batch.size());
   }
 
   @Override

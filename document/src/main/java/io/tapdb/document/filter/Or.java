@@ -2,6 +2,8 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
 import io.tapdb.document.bson.Doc;
 import java.util.List;
 
@@ -20,5 +22,10 @@ public final class Or extends LogicalFilter {
       }
     }
     return false;
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    return Selections.without(rowsWhereAll(false, batch), batch.size());
   }
 }

@@ -2,6 +2,9 @@
 package io.tapdb.document.filter;
 
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.Batch;
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -33,6 +36,20 @@ public final class PathFilter implements Filter {
   @Override
   public boolean matches(Doc document, ArrayPosition position) {
     return walk.any(document, test, negated ? null : position) != negated;
+  }
+
+  @Override
+  public int[] matching(Batch batch) {
+    boolean compares = test.outcomes() != 0;
+    Intervals bounds = compares && !negated ? intervals() : null;
+    Interval span = bounds == null ? null : bounds.span();
+    if (span != null && !batch.mayHave(path, span.low(), span.high())) {
+      return Selections.none();
+    }
+    ValueVector values = batch.values(path);
+    return values == null
+        ? Filter.super.matching(batch)
+        : Selections.marked(VectorTest.accepted(values, test, walk, batch.work()), !negated);
   }
 
   public FieldPath path() {

@@ -46,11 +46,7 @@ final class PathWalk {
   private boolean document(Doc document, int part, ValueMatcher test, ArrayPosition position) {
     Value value = meter.field(document, path.name(part));
     if (part == last) {
-      if (value.isDocument()) {
-        meter.pass(value.length());
-      }
-      boolean through = value.isArray() && test.descendsIntoArrays();
-      return through ? elements(value, test, position) : test.accepts(value, position);
+      return atEnd(value, test, position);
     }
     if (value.isDocument()) {
       return document(value.doc(), part + 1, test, position);
@@ -58,6 +54,15 @@ final class PathWalk {
     return value.isArray()
         ? array(value.doc(), part + 1, test, position)
         : test.accepts(Value.MISSING, position);
+  }
+
+  /** The same for the value at the end of a path that has led through no array. */
+  boolean atEnd(Value value, ValueMatcher test, ArrayPosition position) {
+    if (value.isDocument()) {
+      meter.pass(value.length());
+    }
+    boolean through = value.isArray() && test.descendsIntoArrays();
+    return through ? elements(value, test, position) : test.accepts(value, position);
   }
 
   private boolean elements(Value array, ValueMatcher test, ArrayPosition position) {

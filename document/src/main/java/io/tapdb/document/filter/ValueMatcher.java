@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.document.filter;
 
+import io.tapdb.document.batch.VectorOrder;
 import io.tapdb.document.bson.Value;
 import java.util.List;
 
@@ -54,6 +55,14 @@ interface ValueMatcher {
   /** Whether it compares its argument by a collation other than the simple one. */
   default boolean usesCollation() {
     return false;
+  }
+
+  /**
+   * If it compares numbers and dates with its argument, the outcomes of {@link VectorOrder} that
+   * pass; otherwise 0.
+   */
+  default int outcomes() {
+    return 0;
   }
 
   /** The name of the operator. */

@@ -4,6 +4,7 @@ package io.tapdb.document.projection;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryPaths;
 import io.tapdb.document.WorkMeter;
+import io.tapdb.document.batch.Batch;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldPath;
@@ -12,6 +13,7 @@ import io.tapdb.document.expression.ParseContext;
 import io.tapdb.document.expression.Variables;
 import io.tapdb.document.filter.Filter;
 import java.util.List;
+import java.util.Set;
 
 /** A parsed projection. Immutable. */
 public final class Projection {
@@ -73,6 +75,25 @@ public final class Projection {
       projected = slices.apply(projected);
     }
     return projected;
+  }
+
+  /** The same for a batch; only if there are {@link #fieldsFor} it. */
+  public Batch apply(Batch batch) {
+    return new ProjectedBatch(root, batch);
+  }
+
+  /**
+   * The top-level fields that a batch needs for some fields of the result; null if this projection
+   * needs documents.
+   */
+  public Set<String> fieldsFor(Set<String> wanted) {
+    Dependencies read = computedDependencies();
+    if (positional != null || !slices.isEmpty() || read.isWhole() || !root.computesOnlyAtTop()) {
+      return null;
+    }
+    Set<String> fields = read.fields();
+    wanted.stream().filter(root::copiesFrom).forEach(fields::add);
+    return fields;
   }
 
   /** Where work on this projection is counted. */

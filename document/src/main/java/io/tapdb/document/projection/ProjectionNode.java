@@ -189,7 +189,7 @@ final class ProjectionNode implements ProjectionItem {
   }
 
   /** The projection of an existing value. */
-  private Value existing(Value value, Doc root, Variables variables) {
+  Value existing(Value value, Doc root, Variables variables) {
     if (value.isDocument()) {
       return Value.of(apply(value.doc(), root, variables));
     }
@@ -259,6 +259,25 @@ final class ProjectionNode implements ProjectionItem {
     return children.keySet().stream()
         .filter(name -> children.get(name) instanceof Computed)
         .toList();
+  }
+
+  /** The item of a field, or null. */
+  ProjectionItem item(String name) {
+    return children.get(name);
+  }
+
+  boolean computesOnlyAtTop() {
+    return Arrays.stream(items)
+        .noneMatch(
+            item ->
+                item instanceof ElemMatchProjection
+                    || (item instanceof ProjectionNode child && child.computes));
+  }
+
+  /** Whether a field of the result has all or a part of that field of the input. */
+  boolean copiesFrom(String name) {
+    ProjectionItem item = children.get(name);
+    return item == null ? !inclusion : item == Fixed.INCLUDE || item instanceof ProjectionNode;
   }
 
   boolean keeps(FieldPath path) {

@@ -244,6 +244,10 @@ public final class SortPattern {
     return false;
   }
 
+  Collation collation() {
+    return collation;
+  }
+
   /** Whether a part is metadata instead of a field. */
   public boolean readsMetadata() {
     return readsMetadata;

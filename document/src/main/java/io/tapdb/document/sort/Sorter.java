@@ -6,6 +6,7 @@ import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
 import io.tapdb.document.Rows;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.batch.BatchSink;
 import io.tapdb.document.bson.Doc;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,6 +76,11 @@ public final class Sorter implements AutoCloseable {
     this.settings = settings;
     this.memory = settings.operation().queryMemory().part("a sort");
     this.few = settings.limit() > 0 && settings.limit() <= MAX_FOR_CUT;
+  }
+
+  /** Drops the rows of batches that cannot be among the first; null if it needs all. */
+  public BatchSink preselection() {
+    return few ? TopRows.of(settings.pattern(), settings.limit()) : null;
   }
 
   /** Adds a row. */

@@ -9,12 +9,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tapdb.document.Rows;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.Value;
+import io.tapdb.document.collation.Collation;
 import io.tapdb.document.sort.CountingSpill;
+import io.tapdb.document.table.ValueHash;
 import io.tapdb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.bson.types.Decimal128;
 import org.junit.jupiter.api.Test;
 
 class GroupTest {
@@ -186,17 +192,28 @@ class GroupTest {
   }
 
   @Test
-  void heldBytesShrinkAsGroupsAreReturned() {
+  void decimalsWithOneNearestDoubleAreToldApartByTheirHashes() {
+    List<Integer> hashes =
+        IntStream.range(1000, 2000)
+            .mapToObj(last -> Value.of(Decimal128.parse("123456789012345678901" + last)))
+            .map(id -> ValueHash.of(id, Collation.SIMPLE))
+            .toList();
+
+    assertThat(Set.copyOf(hashes)).hasSizeGreaterThan(990);
+  }
+
+  @Test
+  void tableIsChargedUntilItsLastGroupIsReturned() {
     Pipeline pipeline = parse("[{$group: {_id: '$n', all: {$push: '$a'}}}]");
     List<Doc> rows = rows(1000, Seeds.random(1));
     try (Rows groups = pipeline.run(new ListRows(rows), fixture.context(Long.MAX_VALUE, null))) {
       groups.next();
       long all = fixture.heldBytes();
-      assertThat(all).isGreaterThan(50_000);
+      assertThat(all).isBetween(50_000L, 100_000L);
       for (int i = 0; i < 500; i++) {
         groups.next();
       }
-      assertThat(fixture.heldBytes()).isBetween(all * 2 / 5, all * 3 / 5);
+      assertThat(fixture.heldBytes()).isEqualTo(all);
       while (groups.next() != null) {
         assertThat(fixture.heldBytes()).isNotNegative();
       }

@@ -185,6 +185,14 @@ public final class AdmissionPolicy {
     return Math.clamp(wereIdle ? 2L * slots : slots * 3L / 4, processors, max);
   }
 
+  /**
+   * Whether long work may have helpers, so that so many tasks run or wait in all. Short requests
+   * run on other threads too, so half of the processors are left to them while there is demand.
+   */
+  public static boolean allowsHelpers(Demand demand, int tasks, int processors) {
+    return tasks <= (demand == Demand.NONE ? processors : processors / 2);
+  }
+
   /** Whether a plan with so many bytes of documents and keys gives way to smaller ones. */
   public static boolean isLongWrite(Demand demand, long bytes) {
     return demand == Demand.WRITES && bytes >= LONG_WRITE_BYTES;

@@ -106,6 +106,11 @@ public final class RunQueue<T> {
     return task;
   }
 
+  /** Notes a task that has got a thread without queueing. */
+  public void beginWithoutSlot(T task) {
+    begun.add(task);
+  }
+
   /** Lets a task go on without a slot. */
   public void releaseSlot(T task) {
     if (!runningFresh.remove(task)) {

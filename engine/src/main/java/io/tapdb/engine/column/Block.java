@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import io.tapdb.document.WorkMeter;
+import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldName;
+import io.tapdb.document.bson.FieldPath;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * Some hundred measurements in key order, as columns. Used by one thread at a time.
+ * Some hundred measurements in key order, or one field of a range of records, as columns. Used by
+ * one thread at a time.
  *
  * <p>A row has a <i>shape</i>: the columns of its fields in their order, a nested document before
  * what it holds. So fields may be missing, change their order or change their type, at the cost of
@@ -112,6 +119,63 @@ public final class Block {
 
   public int size() {
     return size;
+  }
+
+  /**
+   * A block with one top-level field of some documents, as rows without series and time. Arrays
+   * stay in one piece.
+   *
+   * @return null if the field has too many different paths
+   */
+  public static byte[] ofField(List<Doc> documents, String name, WorkMeter meter) {
+    return BlockWriter.ofField(documents, new FieldName(name), meter);
+  }
+
+  /**
+   * The columns that have the values at a path, one for each type; null if only documents tell.
+   * That is so if the values are taken apart, or something on the way is not, or a name is
+   * repeated.
+   */
+  List<Column> columnsAt(FieldPath path) {
+    int parent = Column.ROOT;
+    for (int part = 0; ; part++) {
+      boolean isLast = part == path.size() - 1;
+      List<Column> named = new ArrayList<>(2);
+      int inside = Column.ROOT;
+      for (int number = parent + 1; number < columns.length; number++) {
+        Column column = columns[number];
+        if (column.parent == parent
+            && (column.type == Column.WHOLE || column.isNamed(path.part(part)))) {
+          boolean isApart = column.layout == Layout.NESTED;
+          boolean blocks =
+              column.type == BsonTypes.ARRAY || (column.type == BsonTypes.DOCUMENT && !isApart);
+          if (column.type == Column.WHOLE || (isLast ? isApart : blocks)) {
+            return null;
+          }
+          named.add(column);
+          inside = isApart ? number : inside;
+        }
+      }
+      if (named.size() > 1 && haveCommonRow(named)) {
+        return null;
+      } else if (isLast || inside == Column.ROOT) {
+        return isLast ? named : List.of();
+      }
+      parent = inside;
+    }
+  }
+
+  private boolean haveCommonRow(List<Column> some) {
+    for (int[] shape : shapes) {
+      int found = 0;
+      for (int number : shape) {
+        found += some.contains(columns[number]) ? 1 : 0;
+      }
+      if (found > 1) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public int seriesCount() {

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import io.tapdb.document.batch.ValueVector;
+import io.tapdb.document.batch.VectorBuilder;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -46,6 +50,20 @@ record BlockSlice(Block block, byte[] series, int from, int to) implements Slice
       }
     }
     return row -> value(name, from + row);
+  }
+
+  @Override
+  public ValueVector vector(FieldPath path) {
+    List<Column> found = block.columnsAt(path);
+    if (found == null) {
+      Fields field = Fields.of(Set.of(path.first()));
+      return ValueVector.copiedAt(path, size(), row -> document(row, field).get(path.name(0)));
+    } else if (found.size() == 1 && found.getFirst().isInEveryRow()) {
+      return found.getFirst().vector(from, to);
+    }
+    VectorBuilder values = new VectorBuilder(size());
+    found.forEach(column -> values.setAll(column.rowsWithValue(from, to), column.vector(from, to)));
+    return values.build();
   }
 
   private Value value(String name, int row) {

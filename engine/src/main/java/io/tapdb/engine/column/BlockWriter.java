@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import io.tapdb.document.WorkMeter;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldCursor;
+import io.tapdb.document.bson.FieldName;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,10 +26,12 @@ final class BlockWriter {
 
   private static final int MAX_ARRAY_BYTES = 256;
   private static final int MAX_DEPTH = 8;
+  private static final int MAX_COLUMNS_OF_FIELD = 256;
   private static final byte[] WHOLE = {Column.WHOLE, 0};
 
   private record Path(int parent, boolean nested, ByteBuffer head) {}
 
+  private final int maxArrayBytes;
   private final long[] times;
   private final long[] recordIds;
   private final long[] shapeOfRow;
@@ -48,11 +52,36 @@ final class BlockWriter {
   private int rows;
 
   BlockWriter(int size) {
+    this(size, MAX_ARRAY_BYTES);
+  }
+
+  private BlockWriter(int size, int maxArrayBytes) {
+    this.maxArrayBytes = maxArrayBytes;
     times = new long[size];
     recordIds = new long[size];
     shapeOfRow = new long[size];
     seriesNumbers = new long[size];
     seriesSizes = new long[size];
+  }
+
+  /** See {@link Block#ofField}. */
+  static byte[] ofField(List<Doc> documents, FieldName name, WorkMeter meter) {
+    BlockWriter block = new BlockWriter(documents.size(), 0);
+    block.series.add(new byte[0]);
+    block.seriesSizes[0] = documents.size();
+    for (Doc document : documents) {
+      meter.pass(document.length());
+      for (FieldCursor field = document.fields(); field.next() && block.shape.isEmpty(); ) {
+        if (name.isOf(field)) {
+          block.addField(document, field, Column.ROOT, 0);
+        }
+      }
+      block.endRows(1);
+      if (block.columns.size() > MAX_COLUMNS_OF_FIELD) {
+        return null;
+      }
+    }
+    return block.build();
   }
 
   /** Adds the next rows in key order. */
@@ -86,18 +115,22 @@ final class BlockWriter {
   private void addFields(Doc document, int parent, int depth) {
     FieldCursor field = document.fields();
     while (field.next()) {
-      int valueAt = field.elementStart() + field.nameLength() + 2;
-      boolean nested =
-          depth < MAX_DEPTH
-              && (field.type() == BsonTypes.DOCUMENT
-                  || (field.type() == BsonTypes.ARRAY
-                      && field.elementEnd() - valueAt <= MAX_ARRAY_BYTES));
-      ColumnWriter column =
-          nextColumn(parent, nested, document.bytes(), field.elementStart(), valueAt);
-      column.add(document.bytes(), valueAt, field.elementEnd());
-      if (nested) {
-        addFields(field.value().doc(), column.number, depth + 1);
-      }
+      addField(document, field, parent, depth);
+    }
+  }
+
+  private void addField(Doc document, FieldCursor field, int parent, int depth) {
+    int valueAt = field.elementStart() + field.nameLength() + 2;
+    int length = field.elementEnd() - valueAt;
+    boolean nested =
+        depth < MAX_DEPTH
+            && ((field.type() == BsonTypes.DOCUMENT && length <= MAX_DOCUMENT_BYTES)
+                || (field.type() == BsonTypes.ARRAY && length <= maxArrayBytes));
+    ColumnWriter column =
+        nextColumn(parent, nested, document.bytes(), field.elementStart(), valueAt);
+    column.add(document.bytes(), valueAt, field.elementEnd());
+    if (nested) {
+      addFields(field.value().doc(), column.number, depth + 1);
     }
   }
 
@@ -144,8 +177,8 @@ final class BlockWriter {
   }
 
   private ColumnWriter newColumn(int parent, boolean nested, byte[] head) {
-    columns.add(
-        new ColumnWriter(columns.size(), parent, head, nested, rows == 0 ? times.length : 1));
+    boolean isUsual = rows == 0 && columns.size() < MAX_COLUMNS_OF_FIELD;
+    columns.add(new ColumnWriter(columns.size(), parent, head, nested, isUsual ? times.length : 1));
     return columns.getLast();
   }
 

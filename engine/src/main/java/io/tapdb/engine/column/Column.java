@@ -3,6 +3,7 @@ package io.tapdb.engine.column;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.Value;
 import java.util.Arrays;
@@ -35,6 +36,7 @@ final class Column {
 
   private long[][] parts;
   private byte[][] dictionary;
+  private Value[] entries;
   private String name;
 
   Column(Block block, ByteSource in) {
@@ -134,6 +136,49 @@ final class Column {
       write(index, value, 0);
     }
     return Value.of(type, value, 0, value.length);
+  }
+
+  /** The values that some rows have, if it is not {@link Layout#NESTED}. */
+  ValueVector vector(int fromRow, int toRow) {
+    int first = valuesBefore(fromRow);
+    int end = valuesBefore(toRow);
+    long[] all = parts()[0];
+    if (layout == Layout.DECIMAL || layout == Layout.OBJECT_ID) {
+      return joined(first, end);
+    }
+    long[] bits = end - first == all.length ? all : Arrays.copyOfRange(all, first, end);
+    if (ValueVector.isInline(type)) {
+      return ValueVector.of(type, bits);
+    }
+    if (entries == null) {
+      entries = new Value[dictionary.length];
+      Arrays.setAll(entries, code -> Value.of(type, dictionary[code], 0, dictionary[code].length));
+    }
+    return ValueVector.of(type, bits, entries);
+  }
+
+  /** Values of several parts, each with a code of its own. */
+  private ValueVector joined(int first, int end) {
+    int length = layout.length();
+    byte[] bytes = new byte[(end - first) * length];
+    long[] codes = new long[end - first];
+    Value[] values = new Value[codes.length];
+    for (int code = 0; code < codes.length; code++) {
+      layout.join(parts, first + code, bytes, code * length);
+      codes[code] = code;
+      values[code] = Value.of(type, bytes, code * length, length);
+    }
+    return ValueVector.of(type, codes, values);
+  }
+
+  /** Which of some rows have a value, counted from the first of them. */
+  int[] rowsWithValue(int fromRow, int toRow) {
+    int first = valuesBefore(fromRow);
+    int[] found = new int[valuesBefore(toRow) - first];
+    for (int i = 0; i < found.length; i++) {
+      found[i] = rows == null ? i : rows[first + i] - fromRow;
+    }
+    return found;
   }
 
   /** Whether some rows, all of which have a value, have the same one. */

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.engine.column;
 
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.Doc;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -36,6 +38,11 @@ public sealed interface Slice permits BlockSlice, RowSlice {
 
   /** A top-level field, by row. */
   IntFunction<Value> values(String name);
+
+  /** The values at a path; null if it may lead through an array. */
+  default ValueVector vector(FieldPath path) {
+    return ValueVector.at(path, size(), values(path.first()));
+  }
 
   /** Whether a top-level field is known to have the same bytes in all rows, or to be in none. */
   boolean isConstant(String name);

@@ -3,6 +3,7 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.batch.BatchSink;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.expression.Dependencies;
@@ -14,6 +15,7 @@ import io.tapdb.engine.store.KeyRange;
 import io.tapdb.engine.store.Tables;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Reads every document of a collection in natural order and returns those that match.
@@ -77,7 +79,11 @@ public record CollectionScan(
   }
 
   private static final class Scan extends Stage {
+    /** Stepping over so many records costs about as much as a seek. */
+    private static final int STEPS_PER_SEEK = 8;
+
     private final CollectionScan node;
+    private final ColumnScan columns;
     private final ScanContext context;
     private final Set<String> tested;
     private EntryCursor cursor;
@@ -89,13 +95,23 @@ public record CollectionScan(
       super(node, List.of());
       this.node = node;
       this.context = context;
+      this.columns = new ColumnScan(node, context, stats);
       this.tested =
           node.filter == null ? null : RecordReader.fieldsOf(Filters.dependencies(node.filter));
     }
 
     @Override
+    public void feed(Supplier<BatchSink> sink) {
+      columns.feed(sink);
+      closeCursor();
+    }
+
+    @Override
     protected boolean advance(Row row) {
       while (true) {
+        if (columns.isActive() && nextByColumns(row)) {
+          return true;
+        }
         context.tick();
         if (cursor == null || number != context.number()) {
           open();
@@ -104,6 +120,10 @@ public record CollectionScan(
           return false;
         }
         long next = Tables.recordId(cursor.key());
+        if (columns.takesOver(next)) {
+          closeCursor();
+          continue;
+        }
         if (node.tailing) {
           checkNotOvertaken(next);
         }
@@ -117,6 +137,44 @@ public record CollectionScan(
           return true;
         }
       }
+    }
+
+    private boolean nextByColumns(Row row) {
+      long id = columns.nextRecord();
+      if (id == 0) {
+        last = columns.position();
+        closeCursor();
+        return false;
+      }
+      row.recordId = id;
+      row.document = node.fields != null && node.fields.isEmpty() ? Doc.EMPTY : fetch(id);
+      row.key = null;
+      last = id;
+      return true;
+    }
+
+    /** Reads a later record that is known to exist and to match. */
+    private Doc fetch(long id) {
+      if (cursor == null || number != context.number()) {
+        last = id - 1;
+        open();
+      } else if (id - last > STEPS_PER_SEEK) {
+        cursor.seek(Tables.recordKey(id));
+      }
+      long found = 0;
+      while (found < id && cursor.next()) {
+        found = Tables.recordId(cursor.key());
+      }
+      if (found != id) {
+        throw new IllegalStateException(
+            "a column has the record " + id + ", which its snapshot lacks");
+      }
+      return reader.used(cursor);
+    }
+
+    @Override
+    protected void describeRun(DocWriter into) {
+      columns.use.describe(into);
     }
 
     /**
@@ -157,12 +215,13 @@ public record CollectionScan(
 
     @Override
     public void detach() {
+      columns.detach();
       closeCursor();
     }
 
     @Override
     public void close() {
-      closeCursor();
+      detach();
     }
   }
 }

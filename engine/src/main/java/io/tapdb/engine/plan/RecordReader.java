@@ -64,6 +64,12 @@ final class RecordReader {
     return usesNoField ? Doc.EMPTY : read(records, used);
   }
 
+  /** The same for a record that is known to match. */
+  Doc used(EntryCursor records) {
+    whole = null;
+    return read(records, used);
+  }
+
   private Doc read(EntryCursor records, FieldPicker picker) {
     ByteRanges record = picker == null ? null : ranges(records);
     Doc fields = record == null || record.length() < MIN_BYTES ? null : picker.pick(record);

@@ -52,7 +52,8 @@ public class ScanContext implements AutoCloseable {
   private long keptUntil;
   private long rows;
   private long wantedRows = Long.MAX_VALUE;
-  private long alarmAt;
+  private long alarmAt = Long.MAX_VALUE;
+  private boolean usesColumns;
   private Runnable alarm;
   private QueryMemory memory;
 
@@ -103,20 +104,33 @@ public class ScanContext implements AutoCloseable {
    * rows have been examined. The callback may throw to abort the plan.
    */
   public void after(long moreRows, Runnable callback) {
-    alarmAt = rows + moreRows + 1;
+    alarmAt = rows + Math.min(moreRows, Long.MAX_VALUE / 2) + 1;
     alarm = callback;
   }
 
   /** About how many documents the collection has. */
   public long records() {
+    return snapshot().totals(collection.recordTable()).records();
+  }
+
+  /** The current snapshot. */
+  Snapshot snapshot() {
     number();
-    return view.snapshot().totals(collection.recordTable()).records();
+    return view.snapshot();
+  }
+
+  /** Says whether its collection scans may use columns; at first they may not. */
+  public void useColumns(boolean allowed) {
+    usesColumns = allowed;
+  }
+
+  boolean usesColumns() {
+    return usesColumns;
   }
 
   /** An upper bound on the record ids in the current snapshot. */
   long lastRecordId() {
-    number();
-    return view.snapshot().lastRecordId(collection.recordTable());
+    return snapshot().lastRecordId(collection.recordTable());
   }
 
   /** Whether it reads everything from one snapshot. */
@@ -188,8 +202,7 @@ public class ScanContext implements AutoCloseable {
 
   /** Whether the collection is certain to have the same documents now as at that timestamp. */
   public boolean isSameAt(long timestamp) {
-    number();
-    return view.snapshot().isSameAt(collection.recordTable(), timestamp);
+    return snapshot().isSameAt(collection.recordTable(), timestamp);
   }
 
   /** Whether the collection still has the indexes and options with which the plan was made. */
@@ -219,24 +232,41 @@ public class ScanContext implements AutoCloseable {
 
   /** Must be called for each row that is examined. */
   public void tick() {
-    if (++rows == alarmAt) {
+    rows++;
+    ringIfDue();
+    if (rows % CHECK_EVERY == 0 || isExpired()) {
+      check();
+    }
+  }
+
+  /** Counts the rows of a batch, after which {@link #check} must be called. */
+  void count(int more) {
+    rows += more;
+  }
+
+  private void ringIfDue() {
+    if (rows >= alarmAt) {
+      alarmAt = Long.MAX_VALUE;
       alarm.run();
     }
-    if (rows % CHECK_EVERY == 0 || isExpired()) {
-      secure();
-      operation.checkForInterrupt();
-      if (!pinned
-          && rows >= keptUntil
-          && view != null
-          && view.snapshot().isOutdated()
-          && !view.snapshot().isMemoryOnly()) {
-        attach();
-      }
-      if (isExpired()) {
-        throw new TapdbException(
-            ErrorCode.SNAPSHOT_TOO_OLD,
-            "the node has no disk space left for the old versions that this query reads");
-      }
+  }
+
+  /** Throws if the query has to end, and may take a newer snapshot. */
+  void check() {
+    ringIfDue();
+    secure();
+    operation.checkForInterrupt();
+    if (!pinned
+        && rows >= keptUntil
+        && view != null
+        && view.snapshot().isOutdated()
+        && !view.snapshot().isMemoryOnly()) {
+      attach();
+    }
+    if (isExpired()) {
+      throw new TapdbException(
+          ErrorCode.SNAPSHOT_TOO_OLD,
+          "the node has no disk space left for the old versions that this query reads");
     }
   }
 
@@ -252,8 +282,7 @@ public class ScanContext implements AutoCloseable {
 
   /** The same for a stage that knows what it will read next. */
   Doc document(long recordId, FetchWindow window) {
-    number();
-    Snapshot snapshot = view.snapshot();
+    Snapshot snapshot = snapshot();
     snapshot.beforeSlowRead(window);
     try {
       return documentIn(view, recordId);

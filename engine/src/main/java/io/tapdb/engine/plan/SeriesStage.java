@@ -2,11 +2,13 @@
 package io.tapdb.engine.plan;
 
 import io.tapdb.document.aggregate.SeriesBatches;
+import io.tapdb.document.batch.BatchWork;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.expression.Dependencies;
 import io.tapdb.document.filter.Always;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.engine.column.Fields;
+import io.tapdb.engine.column.Slice;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -19,6 +21,7 @@ public final class SeriesStage extends Stage {
   private final Fields tested;
   private final boolean backward;
   private final int step;
+  private final BatchWork work;
 
   private SeriesParts parts;
   private SeriesParts.Position position;
@@ -52,6 +55,7 @@ public final class SeriesStage extends Stage {
     scan.filter().ofMeta().addDependencies(needed);
     this.tested = SeriesScan.fieldsOf(needed);
     this.backward = scan.order().timeBackward();
+    this.work = BatchWork.prepaid(context.operation());
     this.step = backward ? -1 : 1;
     this.horizon = backward ? Long.MIN_VALUE : Long.MAX_VALUE;
   }
@@ -70,7 +74,7 @@ public final class SeriesStage extends Stage {
   }
 
   /** See {@link SeriesBatches#nextBatch}. */
-  public SeriesBatches.Batch nextBatch(boolean sameSeries) {
+  public SeriesBatches.Measurements nextBatch(boolean sameSeries) {
     if (!findMatch() || (sameSeries && !Arrays.equals(series, part.slice().series()))) {
       stats.atEnd = ended;
       return null;
@@ -81,8 +85,11 @@ public final class SeriesStage extends Stage {
     int size = 1 + (found.sameMeta() ? takeFollowing() : 0);
     stats.works += size;
     stats.advanced += size;
-    return new SliceBatch(
-        found.slice(), first, step, size, scan.fields(), meta, context.operation().meter());
+    Slice rows =
+        backward
+            ? found.slice().part(first - size + 1, first + 1)
+            : found.slice().part(first, first + size);
+    return new SliceBatch(rows, backward, scan.fields(), meta, work);
   }
 
   /** Takes the rows of the part up to one that does not match; returns their number. */

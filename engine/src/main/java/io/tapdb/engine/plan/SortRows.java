@@ -43,6 +43,7 @@ public record SortRows(PlanNode input, SortPattern pattern, long limit, SortMemo
             new Sorter.Settings(
                 pattern, limit, memory.bytes(), memory.spill(), context.operation()));
     try {
+      rows.feed(sorter::preselection);
       Row each = new Row();
       long wanted = context.wantedRows();
       context.wantRows(Long.MAX_VALUE);

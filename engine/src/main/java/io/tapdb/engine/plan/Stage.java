@@ -3,9 +3,12 @@ package io.tapdb.engine.plan;
 
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryMemory;
+import io.tapdb.document.batch.BatchSink;
+import io.tapdb.document.batch.BatchSource;
 import io.tapdb.document.bson.DocWriter;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * One step of a running plan: it returns one row after another, which it gets from the steps below.
@@ -61,6 +64,24 @@ public abstract class Stage implements AutoCloseable {
   }
 
   protected abstract boolean advance(Row row);
+
+  /** Lets it hand rows over as batches, which count as returned; see {@link BatchSource#feed}. */
+  public void feed(Supplier<BatchSink> sink) {}
+
+  /** Passes a sink on to its input, whose rows it would return as they are. */
+  protected final void feedByInput(Supplier<BatchSink> sink) {
+    input()
+        .feed(
+            BatchSink.counting(
+                sink,
+                taken -> {
+                  stats.works += taken;
+                  stats.advanced += taken;
+                }));
+  }
+
+  /** Writes what it has to tell beside its statistics. */
+  protected void describeRun(DocWriter into) {}
 
   /**
    * The record ids of at most so many of the next rows, as far as it can tell without reading
@@ -176,6 +197,7 @@ public abstract class Stage implements AutoCloseable {
     into.put("stage", node.stage());
     stats.write(into, node.stage());
     node.describe(into);
+    describeRun(into);
     if (inputs.size() == 1) {
       into.open("inputStage");
       input().describe(into);

@@ -3,6 +3,7 @@ package io.tapdb.engine.planner;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.batch.BatchSink;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.plan.PlanNode;
 import io.tapdb.engine.plan.RecordIdSet;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs the chosen plan of a query, and tries its rivals when the {@link ReplanPolicy} says so. A
@@ -102,6 +104,10 @@ final class ReplanningStage implements PlanNode {
     private Verdict verdict = policy.verdict();
     private boolean watching = true;
     private boolean isClosed;
+
+    /** Passed on once the plan stays, since a rival could not leave out the rows of batches. */
+    private Supplier<BatchSink> offer;
+
     private int snapshot;
 
     /** The context's count of examined rows when the current plan began. */
@@ -192,7 +198,16 @@ final class ReplanningStage implements PlanNode {
     }
 
     @Override
+    public void feed(Supplier<BatchSink> sink) {
+      offer = sink;
+    }
+
+    @Override
     protected boolean advance(Row row) {
+      if (offer != null && !watching && !sorted) {
+        feedByInput(offer);
+        offer = null;
+      }
       while (true) {
         try {
           boolean found = input().next(row);

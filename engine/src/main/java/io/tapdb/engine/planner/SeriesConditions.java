@@ -4,8 +4,6 @@ package io.tapdb.engine.planner;
 import io.tapdb.document.aggregate.SeriesFields;
 import io.tapdb.document.bson.BsonTypes;
 import io.tapdb.document.bson.FieldPath;
-import io.tapdb.document.bson.Numbers;
-import io.tapdb.document.bson.Value;
 import io.tapdb.document.filter.Filter;
 import io.tapdb.document.filter.Filters;
 import io.tapdb.document.filter.Interval;
@@ -77,20 +75,9 @@ final class SeriesConditions {
   }
 
   private static void addSpan(Predicates.Predicate predicate, List<SeriesFilter.Span> spans) {
-    List<Interval> values =
-        predicate.withArrays() == null ? List.of() : predicate.withArrays().list();
-    if (values.isEmpty() || FieldBounds.firstNumber(predicate.path()) >= 0) {
-      return;
-    }
-    Value low = values.getFirst().low();
-    Value high = values.getLast().high();
-    boolean summarised =
-        low.isNumber()
-            ? high.isNumber() && !Numbers.isNaN(low)
-            : low.type() == high.type()
-                && (low.type() == BsonTypes.DATE || low.type() == BsonTypes.OBJECT_ID);
-    if (summarised) {
-      spans.add(new SeriesFilter.Span(predicate.path(), low, high));
+    Interval span = predicate.withArrays() == null ? null : predicate.withArrays().span();
+    if (span != null && FieldBounds.firstNumber(predicate.path()) < 0) {
+      spans.add(new SeriesFilter.Span(predicate.path(), span.low(), span.high()));
     }
   }
 

@@ -5,11 +5,19 @@ import io.tapdb.document.MemoryClaim;
 import io.tapdb.document.Operation;
 import io.tapdb.document.QueryErrorCode;
 import io.tapdb.document.TapdbException;
+import io.tapdb.document.aggregate.PathValues;
+import io.tapdb.document.batch.BatchSink;
+import io.tapdb.document.batch.Distinct;
+import io.tapdb.document.batch.Selections;
+import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.DocWriter;
+import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Value;
 import io.tapdb.document.collation.Collation;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Distinct values in ascending order, as many as fit into one reply. */
@@ -33,6 +41,27 @@ final class DistinctValues implements AutoCloseable {
   void add(Value value) {
     byte[] key = collation.keyOf(value);
     values.computeIfAbsent(key, absent -> admit(key, value));
+  }
+
+  /** Takes the values that batches have at a path. */
+  BatchSink sink(FieldPath path) {
+    return BatchSink.of(
+        List.of("distinct"),
+        Set.of(path.first()),
+        batch -> {
+          ValueVector all = batch.values(path);
+          if (all == null) {
+            return () -> Selections.all(batch.size());
+          }
+          int[] rows = Distinct.of(batch.size(), all).firstRows();
+          return () -> {
+            for (int row : rows) {
+              batch.work().meter().step();
+              PathValues.elements(all.value(row), this::add);
+            }
+            return Selections.none();
+          };
+        });
   }
 
   private Value admit(byte[] key, Value value) {

@@ -7,6 +7,8 @@ import io.tapdb.document.aggregate.Pipeline;
 import io.tapdb.document.aggregate.PushedDownFind;
 import io.tapdb.document.aggregate.Stage;
 import io.tapdb.document.aggregate.StageContext;
+import io.tapdb.document.batch.BatchSink;
+import io.tapdb.document.batch.BatchSource;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.engine.catalog.ReadView;
@@ -17,6 +19,7 @@ import io.tapdb.engine.request.Verbosity;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Explains a pipeline: the plan for its beginning and every stage after it. */
 final class PipelineExplanation {
@@ -85,7 +88,7 @@ final class PipelineExplanation {
       CountedRows documents = new CountedRows(null, found);
       long start = clock.millis();
       ran.add(documents);
-      ran.addAll(run(SeriesInput.of(documents, found.stage()), rest, true));
+      ran.addAll(run(PlanInput.of(documents, found.stage()), rest, true));
       documents.count = found.stage().stats().advanced;
       beginning.ran(found.stage(), clock.millis() - start);
     } else {
@@ -97,7 +100,7 @@ final class PipelineExplanation {
   }
 
   /** Counts the rows of a stage, or of the plan, and the time taken by it and those before it. */
-  private final class CountedRows implements Rows {
+  private final class CountedRows implements Rows, BatchSource {
     private final Stage stage;
     private final Rows rows;
     private JoinStatistics joins = new JoinStatistics();
@@ -107,6 +110,13 @@ final class PipelineExplanation {
     CountedRows(Stage stage, Rows rows) {
       this.stage = stage;
       this.rows = rows;
+    }
+
+    @Override
+    public void feed(Supplier<BatchSink> sink) {
+      if (rows instanceof BatchSource source) {
+        source.feed(BatchSink.counting(sink, taken -> count += taken));
+      }
     }
 
     @Override

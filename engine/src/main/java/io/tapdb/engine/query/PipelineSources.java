@@ -234,6 +234,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
 
       ScanContext scanContext = views.context(view, collection);
       scanContext.operation(operation);
+      scanContext.useColumns(request.options().columns());
       PushedDownFind part = queries.plans().adapted(find, request, scanContext);
       ParsedQuery query = ParsedQuery.of(request, part);
       long scannedBefore = joinTables.scanned();
@@ -253,7 +254,7 @@ final class PipelineSources implements CollectionReader, AutoCloseable {
         statistics.hashed(joinTables.scanned() - scannedBefore);
       }
       PlanRows rows = new PlanRows(query, scanContext, plan.root().open(scanContext));
-      return new Beginning(SeriesInput.of(register(rows), rows.stage()), part.rest());
+      return new Beginning(PlanInput.of(register(rows), rows.stage()), part.rest());
     } catch (RuntimeException | StackOverflowError failed) {
       views.close(view);
       throw failed;

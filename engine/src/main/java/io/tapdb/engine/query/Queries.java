@@ -5,6 +5,7 @@ import io.tapdb.document.Namespace;
 import io.tapdb.document.Operation;
 import io.tapdb.document.WouldBlock;
 import io.tapdb.document.aggregate.PathValues;
+import io.tapdb.document.batch.BatchSink;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.FieldPath;
 import io.tapdb.document.bson.Metadata;
@@ -100,6 +101,7 @@ public final class Queries {
       requireTimeForLargeRecords(collection, first, operation);
       ScanContext context = new ScanContext(views, first, collection, false);
       context.operation(passed);
+      context.useColumns(request.options().columns());
       if (isAttempt) {
         first.snapshot().scanMemory();
       }
@@ -224,25 +226,26 @@ public final class Queries {
       if (isCountedAlready(query, operation)) {
         return window(request, context.records());
       }
-      return readAll(query, context, row -> {});
+      return readAll(query, context, CountRows::counter, row -> {});
     }
   }
 
   /** Plans a query, and returns the number of its rows. */
-  private long readAll(ParsedQuery query, ScanContext context, Consumer<Row> rows) {
+  private long readAll(
+      ParsedQuery query, ScanContext context, Supplier<BatchSink> batches, Consumer<Row> rows) {
+    context.useColumns(query.request().options().columns());
     QueryPlan plan = plans.toRun(query, context);
     try (Stage stage = plan.root().open(context)) {
       Row row = new Row();
-      long count = 0;
       try {
+        stage.feed(batches);
         while (stage.next(row)) {
           rows.accept(row);
-          count++;
         }
       } finally {
         reportProgress(context.operation(), query, plan, stage);
       }
-      return count;
+      return stage.stats().advanced;
     }
   }
 
@@ -279,7 +282,11 @@ public final class Queries {
             new DistinctValues(request.options().effectiveCollation(), operation)) {
       context.operation(operation);
       ParsedQuery query = parse(request, operation).distinctOnly(at);
-      readAll(query, context, row -> PathValues.each(row.document, at, values::add));
+      readAll(
+          query,
+          context,
+          () -> values.sink(at),
+          row -> PathValues.each(row.document, at, values::add));
       return values.toArray();
     }
   }
@@ -337,6 +344,7 @@ public final class Queries {
   static ScanContext borrowed(FindRequest request, ReadView view, Operation operation) {
     ScanContext context = ScanContext.borrowed(view, view.find(request.namespace()));
     context.operation(operation);
+    context.useColumns(request.options().columns());
     return context;
   }
 

@@ -11,7 +11,6 @@ import io.tapdb.document.bson.Doc;
 import io.tapdb.engine.catalog.CollectionEntry;
 import io.tapdb.engine.catalog.TimeSeries;
 import io.tapdb.engine.plan.SeriesStage;
-import io.tapdb.engine.plan.Stage;
 import io.tapdb.engine.request.FindRequest;
 import io.tapdb.engine.search.GeoAccess;
 
@@ -21,10 +20,6 @@ import io.tapdb.engine.search.GeoAccess;
  * @param rows the documents of that scan
  */
 record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
-  /** The rows of a plan, with batches if it has any. */
-  static Rows of(Rows rows, Stage root) {
-    return root instanceof SeriesStage scan ? new SeriesInput(rows, scan) : rows;
-  }
 
   /** The beginning of a pipeline as it suits a time series collection. */
   static PushedDownFind adapt(
@@ -39,7 +34,7 @@ record SeriesInput(Rows rows, SeriesStage scan) implements SeriesBatches {
   }
 
   @Override
-  public Batch nextBatch(boolean sameSeries) {
+  public Measurements nextBatch(boolean sameSeries) {
     return scan.nextBatch(sameSeries);
   }
 

@@ -47,6 +47,7 @@ public record FindRequest(
    * @param keys options about index keys and record ids
    * @param collation how strings are compared; null for the default of the collection
    * @param settings those for the shape of the whole request
+   * @param columns whether long scans of a read may use columns
    */
   public record Options(
       boolean allowDiskUse,
@@ -57,7 +58,8 @@ public record FindRequest(
       ReadAt at,
       KeyRequest keys,
       Collation collation,
-      QuerySettings settings) {
+      QuerySettings settings,
+      boolean columns) {
     /** Options for a read of the newest state. */
     public Options(boolean allowDiskUse, boolean tailable, boolean allowScan, long sortBytes) {
       this(
@@ -69,12 +71,36 @@ public record FindRequest(
           ReadAt.NEWEST,
           KeyRequest.NONE,
           null,
-          QuerySettings.NONE);
+          QuerySettings.NONE,
+          false);
     }
 
     public Options withJoinBytes(long other) {
       return new Options(
-          allowDiskUse, tailable, allowScan, sortBytes, other, at, keys, collation, settings);
+          allowDiskUse,
+          tailable,
+          allowScan,
+          sortBytes,
+          other,
+          at,
+          keys,
+          collation,
+          settings,
+          columns);
+    }
+
+    public Options withColumns(boolean other) {
+      return new Options(
+          allowDiskUse,
+          tailable,
+          allowScan,
+          sortBytes,
+          joinBytes,
+          at,
+          keys,
+          collation,
+          settings,
+          other);
     }
 
     public Options withAt(ReadAt other) {
@@ -87,24 +113,52 @@ public record FindRequest(
           other,
           keys,
           collation,
-          settings);
+          settings,
+          columns);
     }
 
     public Options withKeys(KeyRequest other) {
       return new Options(
-          allowDiskUse, tailable, allowScan, sortBytes, joinBytes, at, other, collation, settings);
+          allowDiskUse,
+          tailable,
+          allowScan,
+          sortBytes,
+          joinBytes,
+          at,
+          other,
+          collation,
+          settings,
+          columns);
     }
 
     public Options withCollation(Collation other) {
       return new Options(
-          allowDiskUse, tailable, allowScan, sortBytes, joinBytes, at, keys, other, settings);
+          allowDiskUse,
+          tailable,
+          allowScan,
+          sortBytes,
+          joinBytes,
+          at,
+          keys,
+          other,
+          settings,
+          columns);
     }
 
     Options withSettings(QuerySettings other) {
       return other == settings
           ? this
           : new Options(
-              allowDiskUse, tailable, allowScan, sortBytes, joinBytes, at, keys, collation, other);
+              allowDiskUse,
+              tailable,
+              allowScan,
+              sortBytes,
+              joinBytes,
+              at,
+              keys,
+              collation,
+              other,
+              columns);
     }
 
     /**

@@ -54,7 +54,7 @@ final class CachedBase implements RecordCache.Source {
   }
 
   /** Only a table that a flush stores just as its layer has it can be refreshed from that layer. */
-  private static boolean isCacheable(int table) {
+  static boolean isCacheable(int table) {
     return (table >>> 2) < Tables.IN_MEMORY
         && (table & 3) != Tables.SERIES
         && table != Tables.COUNTERS;

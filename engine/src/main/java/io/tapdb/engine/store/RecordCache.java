@@ -54,6 +54,11 @@ public interface RecordCache {
     return source.read(table, range, reverse);
   }
 
+  /** Its columns; null if it keeps none. */
+  default ColumnCache columns() {
+    return null;
+  }
+
   /** Whether anything of a table is cached; waits for readers that are adding something. */
   default boolean holds(int table) {
     return false;

@@ -250,6 +250,18 @@ public final class Snapshot implements AutoCloseable {
             table, layerCursors(table, range, false), view.base().scanOnce(table, range), false);
   }
 
+  /** The cached columns of a collection; null if it can have none. */
+  public SnapshotColumns columns(int recordTable) {
+    boolean has =
+        !memoryOnly && CachedBase.isCacheable(recordTable) && store.cache().columns() != null;
+    return has ? new SnapshotColumns(this, store, base, recordTable, hiddenUpTo) : null;
+  }
+
+  /** Whether it shows nothing of an open transaction. */
+  public boolean isCommitted() {
+    return writeSet == null;
+  }
+
   /** Iterates over measurements in their stored order; to be closed before this snapshot. */
   public SeriesCursor series(int table, KeyRange range, boolean reverse) {
     return series(
@@ -271,7 +283,7 @@ public final class Snapshot implements AutoCloseable {
   }
 
   /** A cursor for each layer that has the table, newest first. */
-  private List<EntryCursor> layerCursors(int table, KeyRange range, boolean reverse) {
+  List<EntryCursor> layerCursors(int table, KeyRange range, boolean reverse) {
     if (memoryOnly && !opensAtOnce(table)) {
       throw WouldBlock.INSTANCE;
     }

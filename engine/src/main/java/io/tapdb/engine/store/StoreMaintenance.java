@@ -7,7 +7,7 @@ import io.tapdb.oplog.OpTime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -41,6 +41,9 @@ public final class StoreMaintenance {
   /** Stepping over so many long runs of removed entries costs about as much as a small flush. */
   private static final int RUNS_PER_FLUSH = 128;
 
+  /** So many records that a scan of columns reads from the layers count as one such run. */
+  private static final int RECORDS_PER_RUN = 4096;
+
   private final VersionStore store;
   private final StableStore stableStore;
   private final SpillStore spillStore;
@@ -50,7 +53,10 @@ public final class StoreMaintenance {
   private final Counters counters;
   private final long spillBytes;
   private final DroppedTables droppedTables = new DroppedTables();
-  private final AtomicInteger longRuns = new AtomicInteger();
+
+  /** What scans have lost to the layers since the last flush, in such records. */
+  private final AtomicLong scanLoss = new AtomicLong();
+
   private final AtomicReference<OpTime> stable;
   private volatile boolean historyRequested;
   private volatile boolean keepsStore;
@@ -132,18 +138,25 @@ public final class StoreMaintenance {
 
   /** Called when a scan has stepped over {@link MergedCursor#LONG_RUN} removed entries. */
   void noteLongRun() {
-    longRuns.incrementAndGet();
+    scanLoss.addAndGet(RECORDS_PER_RUN);
+  }
+
+  /** Called when a scan of columns reads so many records from the layers. */
+  void noteUnflushedRead(int records) {
+    if (records > 0) {
+      scanLoss.addAndGet(records);
+    }
   }
 
   /**
-   * Whether scans lose so much time to removed entries of the active memtable that it should be
-   * sealed and flushed: the pages of the cache do not have them.
+   * Whether scans lose so much time to the active memtable that it should be sealed and flushed:
+   * the pages of the cache do not have its removed entries, and columns can have its records.
    */
-  public boolean isSlowedByRemovals() {
-    if (longRuns.get() < RUNS_PER_FLUSH) {
+  public boolean slowsScans() {
+    if (scanLoss.get() < RUNS_PER_FLUSH * RECORDS_PER_RUN) {
       return false;
     }
-    longRuns.set(0);
+    scanLoss.set(0);
     synchronized (store) {
       return sealed.oldest() == null;
     }
@@ -317,7 +330,7 @@ public final class StoreMaintenance {
     }
     droppedTables.flushed(oldest.dropped());
     counters.forget(oldest.dropped());
-    longRuns.set(0);
+    scanLoss.set(0);
     store.nextState();
     CachedBase.refresh(store.cache(), oldest);
     synchronized (store) {

@@ -193,4 +193,12 @@ class AdmissionPolicyTest {
                 Demand.READS, AdmissionPolicy.serviceOfInterval(300 * MILLI)))
         .isFalse();
   }
+
+  @Test
+  void helpersTakeIdleProcessorsButLeaveHalfToShortRequests() {
+    assertThat(AdmissionPolicy.allowsHelpers(Demand.NONE, 8, 8)).isTrue();
+    assertThat(AdmissionPolicy.allowsHelpers(Demand.NONE, 9, 8)).isFalse();
+    assertThat(AdmissionPolicy.allowsHelpers(Demand.READS, 4, 8)).isTrue();
+    assertThat(AdmissionPolicy.allowsHelpers(Demand.WRITES, 5, 8)).isFalse();
+  }
 }

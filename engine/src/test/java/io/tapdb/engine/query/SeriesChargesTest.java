@@ -126,7 +126,7 @@ class SeriesChargesTest {
   @Test
   void groupingLongMeasurementsIsCountedAsWork() {
     flush(list(10_000, "f#: #"));
-    assertThat(checksOf("[{$group: {_id: null, " + list(200, "a#: {$sum: '$zz'}") + "}}]"))
+    assertThat(checksOf("[{$group: {_id: null, " + list(200, "a#: {$sum: '$zz#'}") + "}}]"))
         .isGreaterThan(100);
   }
 }

@@ -68,12 +68,12 @@ class RemovalsTest {
   void repeatedScansOverThemAskForAFlush() {
     write(MergedCursor.LONG_RUN, null);
     assertThat(scan(() -> {})).isFalse();
-    assertThat(maintenance.isSlowedByRemovals()).isFalse();
+    assertThat(maintenance.slowsScans()).isFalse();
     for (int i = 0; i < 128; i++) {
       assertThat(scan(() -> {})).isFalse();
     }
-    assertThat(maintenance.isSlowedByRemovals()).isTrue();
-    assertThat(maintenance.isSlowedByRemovals()).isFalse();
+    assertThat(maintenance.slowsScans()).isTrue();
+    assertThat(maintenance.slowsScans()).isFalse();
   }
 
   @Test

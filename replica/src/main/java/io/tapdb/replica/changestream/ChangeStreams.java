@@ -142,7 +142,8 @@ public final class ChangeStreams {
         ReadAt.NEWEST,
         given.keys(),
         given.collation(),
-        given.settings());
+        given.settings(),
+        false);
   }
 
   /**

@@ -42,6 +42,7 @@ public final class Parameters {
   public final Parameter<Long> ttlMonitorSleepSecs =
       add(Parameter.number("ttlMonitorSleepSecs", 60, 1, Integer.MAX_VALUE));
   public final Parameter<Boolean> notablescan = add(Parameter.flag("notablescan", false, true));
+  public final Parameter<Boolean> columnCache = add(Parameter.flag("columnCache", true, true));
   public final Parameter<Boolean> allowDiskUseByDefault =
       add(Parameter.flag("allowDiskUseByDefault", true, true));
   public final Parameter<Long> sortMemoryBytes =

@@ -145,6 +145,27 @@ public final class WorkerPool implements Workers {
     return true;
   }
 
+  /** Begins a task that helps another one and holds no slot, if a processor is idle. */
+  boolean tryBeside(Runnable work) {
+    WorkerTask helper = WorkerTask.helper(this, work);
+    synchronized (this) {
+      if (closed || sharing != Sharing.TAKES_TURNS || !allowsHelpers(1)) {
+        return false;
+      }
+      queue.beginWithoutSlot(helper);
+    }
+    begin(helper);
+    return true;
+  }
+
+  /** Whether processors are left for all its tasks, and so many more. */
+  synchronized boolean allowsHelpers(int more) {
+    return AdmissionPolicy.allowsHelpers(
+        admission.demand(System.nanoTime()),
+        queue.begun().size() + waiting() + more,
+        sizes.first());
+  }
+
   private int waiting() {
     return queue.waiting() + deferred.size();
   }

@@ -58,6 +58,7 @@ final class WorkerTask implements Preemption.Scheduler {
 
   private long serviceNanos;
   private boolean takesTurns;
+  private boolean helps;
   private boolean canBeginAgain;
   private long checkpointNanos;
   private long yieldNanos;
@@ -71,6 +72,13 @@ final class WorkerTask implements Preemption.Scheduler {
     this.pool = pool;
     this.work = work;
     this.serviceNanos = serviceNanos;
+  }
+
+  /** A task that never waits for a turn, since another one waits for it. */
+  static WorkerTask helper(WorkerPool pool, Runnable work) {
+    WorkerTask task = new WorkerTask(pool, work, 0, System.nanoTime());
+    task.helps = true;
+    return task;
   }
 
   /** Enters the queue; under the pool's lock. */
@@ -157,7 +165,7 @@ final class WorkerTask implements Preemption.Scheduler {
     if (queues && !isLong) {
       isLong = true;
     }
-    if (queues && pool.sharing() == WorkerPool.Sharing.TAKES_TURNS && pays(operation)) {
+    if (queues && !helps && pool.sharing() == WorkerPool.Sharing.TAKES_TURNS && pays(operation)) {
       pool.requeue(this, demand, now);
       if (waits) {
         awaitTurn(operation);
@@ -218,6 +226,16 @@ final class WorkerTask implements Preemption.Scheduler {
       payer.shrink(AdmissionPolicy.THREAD_BYTES);
       payer = null;
     }
+  }
+
+  @Override
+  public boolean tryBeside(Runnable help) {
+    return pool.tryBeside(help);
+  }
+
+  @Override
+  public boolean mayStayBeside() {
+    return pool.allowsHelpers(0);
   }
 
   @Override

@@ -94,6 +94,7 @@ class ParametersTest {
       internalQueryStatsRateLimit | ALWAYS | -1 | 100 | -2
       internalQueryStatsSampleRate | ALWAYS | 0.0 | 0.5 | 2
       internalQueryStatsWriteCmdSampleRate | ALWAYS | 1.0 | 0.5 | 2
+      columnCache | ALWAYS | true | false | 'maybe'
       enableElectionHandoff | ALWAYS | true | false | 'maybe'
       enableElectionOnEvidence | ALWAYS | true | false | 'maybe'
       enableFlowControl | ALWAYS | true | false | 'maybe'

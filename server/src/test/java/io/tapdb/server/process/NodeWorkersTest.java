@@ -3,6 +3,7 @@ package io.tapdb.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tapdb.document.ErrorCode;
 import io.tapdb.document.MemoryAccount;
@@ -11,11 +12,15 @@ import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
 import io.tapdb.engine.admission.AdmissionPolicy;
 import io.tapdb.engine.admission.io.Preemption;
+import io.tapdb.engine.admission.io.WorkAhead;
 import io.tapdb.testkit.Eventually;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +83,34 @@ class NodeWorkersTest {
       workers.executeLong(end::join, service, 0);
     }
     runs(task -> workers.executeLong(task, service, 0));
+  }
+
+  @Test
+  void helperTakesAnIdleProcessorUntilShortRequestsArrive() {
+    assumeTrue(Runtime.getRuntime().availableProcessors() > 1);
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    LongFunction<WorkAhead.Result> piece =
+        number -> {
+          threads.add(Thread.currentThread());
+          return () -> {};
+        };
+    Runnable scan =
+        () -> {
+          try (var ahead = new WorkAhead<>(Operation.UNSTOPPABLE, piece, 0, Long.MAX_VALUE, 0)) {
+            while (threads.size() < 2) {
+              ahead.next().close();
+            }
+            for (int alone = 0; alone < 1000; alone = threads.size() > 1 ? 0 : alone + 1) {
+              workers.admission().served(false, System.nanoTime());
+              threads.retainAll(Set.of(Thread.currentThread()));
+              ahead.next().close();
+            }
+            assertThat(ahead.threads()).isEqualTo(2);
+          }
+        };
+
+    assertThat(CompletableFuture.runAsync(scan, workers::tryExecute))
+        .succeedsWithin(Duration.ofSeconds(30));
   }
 
   @Test

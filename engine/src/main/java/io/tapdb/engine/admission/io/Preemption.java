@@ -34,6 +34,16 @@ public final class Preemption implements LargeBuffers.Gate {
       return false;
     }
 
+    /** Begins work that helps the task on another thread, if a processor is idle. */
+    default boolean tryBeside(Runnable help) {
+      return false;
+    }
+
+    /** For such work: whether its processor would still be idle without it. */
+    default boolean mayStayBeside() {
+      return false;
+    }
+
     /** Counts a long write, and whether it had to wait. */
     void countLongWrite(boolean deferred);
 
@@ -117,6 +127,18 @@ public final class Preemption implements LargeBuffers.Gate {
   public static boolean defer(Operation operation, Runnable again) {
     Preemption current = CURRENT.get();
     return current != null && current.scheduler.defer(operation, again);
+  }
+
+  /** See {@link Scheduler#tryBeside}. */
+  static boolean tryBeside(Runnable help) {
+    Preemption current = CURRENT.get();
+    return current != null && current.disabled == 0 && current.scheduler.tryBeside(help);
+  }
+
+  /** See {@link Scheduler#mayStayBeside}. */
+  static boolean mayStayBeside() {
+    Preemption current = CURRENT.get();
+    return current != null && current.scheduler.mayStayBeside();
   }
 
   /** A checkpoint at every so many entries of a loop that has no operation. */

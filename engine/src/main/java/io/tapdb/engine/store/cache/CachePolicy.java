@@ -16,6 +16,7 @@ import io.tapdb.engine.store.Tables;
  * SEEK            | KEEP             | KEEP                 | KEEP 1 time in 16
  * SCAN            | KEEP             | KEEP                 | PASS
  * OVERSIZE_SCAN   | KEEP_AS_IDLE     | PASS                 | PASS
+ * COLUMN          | KEEP             | KEEP                 | KEEP
  * </pre>
  *
  * A page is idle if nobody has read it during as many misses as the cache has frames; for a SEEK,
@@ -49,7 +50,11 @@ final class CachePolicy {
     /** A scan of records, or one of an index that goes on for another page's worth. */
     SCAN,
     /** A scan of a collection that is larger than the cache. */
-    OVERSIZE_SCAN
+    OVERSIZE_SCAN,
+    /**
+     * A field of a range of records, which saves a scan far more for each byte than their pages.
+     */
+    COLUMN
   }
 
   enum Room {
@@ -77,8 +82,31 @@ final class CachePolicy {
           miss % (room == Room.FREE ? FILLING_SAMPLE : SAMPLE) == 0 ? Action.KEEP : Action.PASS;
       case SEEK -> room != Room.IN_USE || miss % SAMPLE == 0 ? Action.KEEP : Action.PASS;
       case SCAN -> room != Room.IN_USE ? Action.KEEP : Action.PASS;
+      case COLUMN -> Action.KEEP;
       case OVERSIZE_SCAN -> room == Room.FREE ? Action.KEEP_AS_IDLE : Action.PASS;
     };
+  }
+
+  /** Columns displace pages in use only until they have a quarter of the frames. */
+  static Access ofColumn(int columnFrames, int frames) {
+    return columnFrames < frames / 4 ? Access.COLUMN : Access.SCAN;
+  }
+
+  /** The record ids that a column covers: enough for long loops, but few in a small cache. */
+  static int rangeIds(int frames) {
+    return Math.clamp(Integer.highestOneBit(frames / 4), 4, 2048);
+  }
+
+  static int maxColumnBytes(int frames) {
+    return Math.clamp((long) frames * Frames.BYTES / 8, Frames.BYTES / 2, Page.MAX_VALUE_BYTES);
+  }
+
+  /**
+   * Whether a range is made anew after scans have read so many stale records, in any ranges. That
+   * is about what it costs, and the stalest ranges are the likeliest to be hit.
+   */
+  static boolean rebuildsAfter(long staleReads, int rangeIds) {
+    return staleReads >= 2L * rangeIds;
   }
 
   /** An index takes the place of a large page sooner, since its own pages have far more keys. */

@@ -89,6 +89,13 @@ final class Directory {
     return page != null && Keys.compare(position, page.high) < (reverse ? 1 : 0) ? page : null;
   }
 
+  /** The page with a key, or else the next one; or null. */
+  Page ceiling(byte[] key) {
+    Page page = at(key, false);
+    byte[] next = page == null ? nextLow(key, true) : null;
+    return next == null ? page : at(next, false);
+  }
+
   /** The range between two pages around a position {@link #at} which there is none. */
   KeyRange gapAt(byte[] position, boolean reverse) {
     Page before = floor(position, !reverse);

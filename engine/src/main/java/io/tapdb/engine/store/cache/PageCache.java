@@ -2,6 +2,7 @@
 package io.tapdb.engine.store.cache;
 
 import io.tapdb.document.WouldBlock;
+import io.tapdb.engine.store.ColumnCache;
 import io.tapdb.engine.store.EntryCursor;
 import io.tapdb.engine.store.Footprint;
 import io.tapdb.engine.store.KeyRange;
@@ -18,11 +19,13 @@ import java.util.concurrent.atomic.LongAdder;
 /** The record cache of a node. It takes its memory as it fills, and serves one store at a time. */
 public final class PageCache implements RecordCache {
   final Pages pages;
+  private final ColumnPages columns;
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
 
   private PageCache(Frames frames, long maxHeapBytes) {
     this.pages = new Pages(frames, maxHeapBytes);
+    this.columns = new ColumnPages(pages);
   }
 
   /**
@@ -139,18 +142,32 @@ public final class PageCache implements RecordCache {
   @Override
   public boolean holds(int table) {
     synchronized (pages) {
-      return !pages.of(table).isEmpty();
+      return !pages.of(table).isEmpty() || hasColumns(table);
     }
+  }
+
+  private boolean hasColumns(int table) {
+    return !pages.of(ColumnPages.tableOf(table)).isEmpty();
+  }
+
+  @Override
+  public ColumnCache columns() {
+    return columns;
   }
 
   @Override
   public void refresh(int table, EntryCursor changes, long timestamp) {
+    if (hasColumns(table)) {
+      columns.markStale(table, changes);
+      changes.seek(Tables.recordKey(0));
+    }
     new PageRefresh(pages, table, changes, timestamp).run();
   }
 
   @Override
   public void drop(int table) {
     pages.drop(table);
+    pages.drop(ColumnPages.tableOf(table));
   }
 
   @Override
@@ -173,6 +190,8 @@ public final class PageCache implements RecordCache {
   public Map<String, Long> statistics() {
     Map<String, Long> facts = new TreeMap<>();
     facts.put("bytes", footprint().bytes());
+    facts.put("columnBytes", (long) pages.columnFrames() * Frames.BYTES);
+    facts.put("columnsBuilt", columns.built());
     facts.put("entries", pages.count());
     facts.put("evictions", pages.evictions());
     facts.put("hits", hits.sum());

@@ -48,6 +48,7 @@ final class Pages {
   private long evictions;
   private volatile int epoch;
   private volatile long heapBytes;
+  private volatile int columnFrames;
 
   Pages(Frames frames, long maxHeapBytes) {
     this.frames = frames;
@@ -138,6 +139,7 @@ final class Pages {
       page.position = all.size();
       all.add(page);
       heapBytes += page.heapBytes();
+      columnFrames += ColumnPages.isColumn(page) ? needed : 0;
       // publishes the contents of the frames to readers
       tables.put(table, directory);
     }
@@ -222,6 +224,7 @@ final class Pages {
     page.evict();
     frames.giveBack(page.frames);
     heapBytes -= page.heapBytes();
+    columnFrames -= ColumnPages.isColumn(page) ? page.frames.length : 0;
     Page last = all.removeLast();
     if (last != page) {
       last.position = page.position;
@@ -235,6 +238,10 @@ final class Pages {
 
   synchronized long evictions() {
     return evictions;
+  }
+
+  int columnFrames() {
+    return columnFrames;
   }
 
   Footprint onHeap() {

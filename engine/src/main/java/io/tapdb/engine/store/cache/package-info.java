@@ -6,6 +6,7 @@
  * in {@code Frames}, are found through the {@code Directory} of their table, and are added and
  * evicted by {@code Pages}. {@link io.tapdb.engine.store.cache.PageCache} is the entry point, and
  * {@code CachePolicy} has every rule about what is cached. {@code PageLoader} makes pages from the
- * store, and {@code PageRefresh} applies a flush to them.
+ * store, and {@code PageRefresh} applies a flush to them. {@code ColumnPages} keeps single fields
+ * of records as pages too.
  */
 package io.tapdb.engine.store.cache;
