@@ -11,7 +11,7 @@ import io.tapdb.testkit.Mutant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lives find faults of cursors, change streams, index builds and undo. */
+/** Lives find faults of cursors, columns, change streams, index builds and undo. */
 @Tag("release")
 class PlantedDataFaultsTest {
   @Test
@@ -42,6 +42,14 @@ class PlantedDataFaultsTest {
         .assertFound(
             Mutant.of(DeduplicatingStage.class, "stays && row.recordId > lastRecordId", "false"),
             Guarantee.CURSORS);
+  }
+
+  @Test
+  void flushLeavesColumnStale() {
+    MutantLives.with(Feature.CURSORS)
+        .assertFound(
+            Mutant.of("io.tapdb.engine.store.cache.ColumnPages", "stale[i] |= marks[i];", ""),
+            Guarantee.CONSISTENCY);
   }
 
   @Test

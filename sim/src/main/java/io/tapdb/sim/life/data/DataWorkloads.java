@@ -24,6 +24,7 @@ public final class DataWorkloads {
     }
     if (deployment.has(Feature.CURSORS)) {
       all.add(new CursorWorkload(deployment));
+      all.add(new ReportWorkload(deployment));
     }
     if (deployment.has(Feature.CHANGE_STREAMS)) {
       all.add(new ChangeStreamWorkload(deployment));
