@@ -11,6 +11,7 @@ import io.tapdb.perf.migrate.MigrateBenchmark;
 import io.tapdb.perf.mongodb.ChartCommand;
 import io.tapdb.perf.mongodb.LargeBenchmark;
 import io.tapdb.perf.mongodb.MongoDbBenchmark;
+import io.tapdb.perf.mongodb.ReportsBenchmark;
 import io.tapdb.perf.mongodb.SteadyBenchmark;
 import io.tapdb.perf.mongodb.TenantsBenchmark;
 import io.tapdb.perf.node.Leftovers;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Option;
       SteadyBenchmark.class,
       TenantsBenchmark.class,
       LargeBenchmark.class,
+      ReportsBenchmark.class,
       FailoverBenchmark.class,
       FlowBenchmark.class,
       MirrorBenchmark.class,

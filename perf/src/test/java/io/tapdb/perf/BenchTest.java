@@ -114,6 +114,22 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void reportsRunAloneAndBesideUpdates() throws IOException {
+    assertThat(
+            run(
+                "reports",
+                "--alone",
+                "--memory=1024",
+                "--scale=0.02",
+                "--warm-up=0",
+                "--pairs=1",
+                "--seconds=0.05"))
+        .extracting(finding -> finding.getString("name"))
+        .contains("reports: histogram, first run", "reports: histogram", "live: the ten largest");
+  }
+
+  @Test
+  @Tag("soak")
   void timeSeriesAreLoadedWeighedAndQueried() throws IOException {
     assertThat(
             run(

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** Runs the rows of a group on its sides, reports them and judges their goals. */
@@ -64,12 +65,39 @@ final class Comparison {
     if (ratios.length == 0) {
       return;
     }
-    double mean = Math.exp(Arrays.stream(ratios).map(Math::log).sum() / ratios.length);
+    double mean = geometricMean(ratios);
     String name = group.name() + ": p99 to MongoDB's, geometric mean";
     report.line(String.format(Locale.ROOT, "%s of %d rows: %.3f", name, ratios.length, mean));
     if (ratios.length == rows.size()) {
       report.targets().atMost(name, goal, mean, "");
     }
+  }
+
+  /** The same for the speeds of some rows. */
+  void judgeMeanSpeed(String name, List<Row> rows, double goal) {
+    List<Outcome> ran = rows.stream().map(outcomes::get).filter(Objects::nonNull).toList();
+    for (Side side : ran.isEmpty() ? List.<Side>of() : sides) {
+      double[] costs = ran.stream().mapToDouble(each -> each.costs().median(side.name())).toArray();
+      report.line(
+          String.format(
+              Locale.ROOT,
+              "%s: geometric mean of %s %.1f ms",
+              name,
+              side.name(),
+              geometricMean(costs) * 1e3));
+    }
+    double[] speeds =
+        ran.stream()
+            .flatMap(each -> each.speed().stream())
+            .mapToDouble(PairedRatio::median)
+            .toArray();
+    if (speeds.length == rows.size()) {
+      report.targets().atLeast(name + ": speed, geometric mean", goal, geometricMean(speeds), "");
+    }
+  }
+
+  static double geometricMean(double[] values) {
+    return Math.exp(Arrays.stream(values).map(Math::log).sum() / values.length);
   }
 
   private void compareAnswers(Row row, Function<Side, List<Answer>> asked) {
