@@ -64,6 +64,7 @@ nav:
           - docs/use/integrations.md
       - Store:
           - docs/use/collections.md
+          - docs/use/reports.md
           - docs/use/tenants.md
           - docs/use/views.md
           - docs/use/validation.md
