@@ -49,14 +49,15 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.fork>true</maven.compiler.fork>
+    <maven.compiler.executable>${java.home}/bin/javac</maven.compiler.executable>
     <dist.dir>${maven.multiModuleProjectDirectory}/target/dist</dist.dir>
 
     <!-- libraries in main code -->
-    <bson.version>5.15.0</bson.version>
+    <bson.version>5.17.0</bson.version>
     <big-math.version>2.3.2</big-math.version>
-    <commons-codec.version>1.19.0</commons-codec.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <t-digest.version>3.3</t-digest.version>
     <!-- Indexes store what these two compute: see StoredTermsTest and StoredCellsTest before an upgrade. -->
     <lucene.version>10.6.0</lucene.version>
@@ -65,68 +66,67 @@
     <s2-geometry.version>2.0.0</s2-geometry.version>
     <!-- Indexes store its sort keys: see docs/use/collation.md before changing the version. -->
     <icu4j.version>79.1</icu4j.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
     <pcollections.version>5.0.0</pcollections.version>
     <scram.version>3.4</scram.version>
+    <!-- the newest release whose parts are all in Maven Central -->
     <chronicle-map.version>2026.1</chronicle-map.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- The newest generator that is published for every platform; its code runs on later runtimes. -->
-    <grpc-generator.version>1.83.1</grpc-generator.version>
+    <grpc.version>1.86.0</grpc.version>
     <!-- The runtime gRPC was built with; its health and reflection services carry code generated for it. -->
     <protobuf.version>3.25.9</protobuf.version>
     <!-- gRPC's own is behind -->
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <!-- The console's libraries.properties and acceptance/console/package.json name these two as well. -->
     <uplot.version>1.6.30</uplot.version>
-    <d3.version>7.9.0</d3.version>
+    <d3.version>7.9.2</d3.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <jline.version>4.6.0</jline.version>
-    <!-- The newest release whose parts are all published. -->
-    <graaljs.version>25.5.5.0.3</graaljs.version>
+    <jline.version>4.7.1</jline.version>
+    <graaljs.version>25.6.5.1</graaljs.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <tika.version>4.2.0</tika.version>
-    <gson.version>2.14.0</gson.version>
-    <zstd-jni.version>1.6.0-1</zstd-jni.version>
-    <snappy-java.version>1.1.10.12</snappy-java.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
-    <mongodb-crypt.version>5.6.5</mongodb-crypt.version>
-    <quickjs4j.version>0.1.0</quickjs4j.version>
+    <tika.version>4.3.0</tika.version>
+    <gson.version>2.15.0</gson.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
+    <snappy-java.version>1.1.10.13</snappy-java.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <mongodb-crypt.version>5.13.0</mongodb-crypt.version>
+    <quickjs4j.version>0.1.1</quickjs4j.version>
     <!-- the version that has compiled that QuickJS -->
-    <endive.version>1.0.0</endive.version>
+    <endive.version>1.1.0</endive.version>
     <tink.version>1.24.0</tink.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <jnats.version>2.26.4</jnats.version>
+    <jnats.version>2.27.0</jnats.version>
     <ycsb.version>0.17.0</ycsb.version>
 
     <!-- packages: its jar has the texts of the SPDX licence list -->
-    <cyclonedx.version>12.2.0</cyclonedx.version>
+    <cyclonedx.version>13.5.0</cyclonedx.version>
     <!-- Only packages have lists of dependencies: the launcher and the profiles whose tests make packages name a phase. -->
     <sbom.phase>none</sbom.phase>
 
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
 
     <!-- checks -->
-    <errorprone.version>2.53.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- 1.37 fails in Spotless, and 2.0 lays out lambdas differently, in a fifth of the files -->
+    <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- -Dwarnings=-Xdiags:verbose lists all warnings instead of stopping at the first class that has any -->
     <warnings>-Werror</warnings>
@@ -810,8 +810,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <!-- later ones need Maven 3.9 -->
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <!-- Lists the jars of a node, and those inside the embedded library. -->
         <plugin>
@@ -838,8 +837,7 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- later ones need Maven 3.9 -->
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -866,7 +864,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${test.groups}</groups>
             <excludedGroups>${excluded.test.groups}</excludedGroups>
@@ -882,17 +880,11 @@
             </systemPropertyVariables>
           </configuration>
         </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-        </plugin>
         <!-- The driver is for programs outside of this build: its pom needs no parent and no properties. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <!-- later ones need Maven 3.9 -->
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <pomElements>
               <name/>
@@ -914,7 +906,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -928,12 +920,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -956,7 +948,7 @@
           <version>3.11</version>
           <configuration>
             <targetVersion>${maven.compiler.release}</targetVersion>
-            <!-- Maven may run on a JDK that is older than the one whose classes the code uses. -->
+            <!-- not every module has the libraries that the lists name -->
             <failOnMissingClasses>false</failOnMissingClasses>
             <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
           </configuration>
@@ -965,28 +957,6 @@
     </pluginManagement>
 
     <plugins>
-      <!--
-        Maven itself may run on a JDK before 21; the code is then compiled and tested on the newest one installed.
-        The goal is not marked as thread-safe. It is safe here: the root project runs it first and alone, and fills
-        its cache of JDKs. So .mvn/jvm.config turns off the warning that Maven would print for each module.
-      -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>find-jdk</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <comparator>version,vendor</comparator>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -1021,10 +991,10 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <requireUpperBoundDeps/>
                     <bannedDependencies>
@@ -1164,17 +1134,6 @@
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-
-    <!-- No formatter runs on every JDK: 1.28 ends before 25, later ones begin at 21. All of these format alike. -->
-    <profile>
-      <id>newer-formatter</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>1.35.0</google-java-format.version>
-      </properties>
     </profile>
 
     <!-- mvn verify -Pfull: ErrorProne (see acceptance) and the tests that are too slow for every build, and only those. -->

@@ -9,7 +9,7 @@
 # The directory may have the archives of several versions.
 ARG VERSION=0.10.0
 # An image with a JDK and Maven.
-ARG BUILDER=maven:3.9-eclipse-temurin-25
+ARG BUILDER=maven:3.10-eclipse-temurin-25
 
 FROM ${BUILDER} AS package
 ARG VERSION

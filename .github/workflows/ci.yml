@@ -19,11 +19,6 @@ jobs:
   run:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        # the oldest JDK that is supported, and the one of the packages
-        java: [21, 25]
     env:
       # the runner's browser, for the tests of the console
       TAPDB_CHROMIUM: google-chrome
@@ -34,11 +29,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # .ci/run installs MongoDB and Helm with it
       - uses: mamba-org/setup-micromamba@v2
       # .ci/kubernetes downloads promtool with apt-get

@@ -15,7 +15,7 @@
   <version>1.0</version>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <netty.version>4.1.130.Final</netty.version>
   </properties>
 
@@ -52,26 +52,4 @@
       <version>4.33.2</version>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- finds a JDK 21 or later, also for the tests if the default java is older -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

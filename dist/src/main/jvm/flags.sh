@@ -100,9 +100,9 @@ count_processors() {
 # Sets flags for any process.
 common_flags() {
   flags=(-Xshare:auto -Xlog:disable -XX:-UsePerfData -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8)
-  ((java_version >= 23)) && flags+=(--sun-misc-unsafe-memory-access=allow)
+  flags+=(--sun-misc-unsafe-memory-access=allow)
   # with compact headers, these versions miscompile some byte array copies (JDK-8380060); some builds enable them
-  ((java_version == 25 || java_version == 26)) && flags+=(-XX:-UseCompactObjectHeaders)
+  ((java_version > 26)) || flags+=(-XX:-UseCompactObjectHeaders)
   return 0
 }
 
@@ -200,7 +200,7 @@ tool_flags() {
   each_group lower_free
   common_flags
   # the module flags of a node would disable the JVM's archived module graph
-  ((java_version >= 24)) && flags+=(--illegal-native-access=allow)
+  flags+=(--illegal-native-access=allow)
   with_heap $((free - beside < 96 ? 96 : free - beside))
   has_collector || flags+=(-XX:+UseSerialGC)
   # libraries log nothing: the tools report failures themselves

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each benchmark in its shortest form. */
@@ -384,7 +383,6 @@ class BenchTest {
   /** Fails when a method by which a stage is recognised gets another name. */
   @Test
   @Tag("soak")
-  @EnabledForJreRange(minVersion = 25)
   void eachSerialStageIsFoundInTheSamples() throws IOException {
     assertThat(run("serial", "--trial", "--warm-up=0.5", "--seconds=4", "--documents=2000"))
         .hasSize(6)

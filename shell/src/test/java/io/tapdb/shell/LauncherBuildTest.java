@@ -107,7 +107,7 @@ class LauncherBuildTest {
     makeOld(root);
     program(java.resolve("bin/java"), JAVA);
     program(java.resolve("bin/javac"), "#!/bin/bash\n");
-    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"21.0.1\"\n");
+    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
     program(path.resolve("mvn"), MAVEN);
   }
 
@@ -199,7 +199,7 @@ class LauncherBuildTest {
 
     Run run = tapdb("backup");
 
-    assertThat(run.err()).startsWith("tapdb: no JDK 21 or later").hasLineCount(1);
+    assertThat(run.err()).startsWith("tapdb: no JDK 25 or later").hasLineCount(1);
     assertThat(run.code()).isEqualTo(1);
   }
 
@@ -362,7 +362,7 @@ class LauncherBuildTest {
 
     Run run = run("PATH=" + java.resolve("bin") + ":/bin");
 
-    assertThat(run.err()).startsWith("tapdb: no JDK 21 or later").hasLineCount(1);
+    assertThat(run.err()).startsWith("tapdb: no JDK 25 or later").hasLineCount(1);
     assertThat(run.code()).isEqualTo(1);
   }
 }

@@ -124,7 +124,7 @@ class LauncherFlagsTest {
 
   /** With compact headers, versions 25 and 26 miscompile byte array copies (JDK-8380060). */
   @ParameterizedTest
-  @CsvSource({"21, false", "24, false", "25, true", "26, true", "27, false"})
+  @CsvSource({"25, true", "26, true", "27, false"})
   void compactHeadersAreOffWhereTheyAreBroken(int version, boolean off) throws Exception {
     List<String> flags = flags("java_version=" + version + "; ");
     assertThat(flags).noneMatch(flag -> flag.equals("-XX:+" + COMPACT_HEADERS));

@@ -24,7 +24,7 @@ class LauncherLocaleTest {
       jvm_directory=$ROOT/dist/src/main/jvm
       source "$jvm_directory/flags.sh"
       source "$jvm_directory/run.sh"
-      prepare() { current=$PWD launcher=none java_home=$PWD java_version=21; }
+      prepare() { current=$PWD launcher=none java_home=$PWD java_version=25; }
       mkdir -p bin
       echo none >node.classpath
       echo '#!/bin/bash

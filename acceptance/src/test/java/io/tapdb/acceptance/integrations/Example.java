@@ -101,10 +101,23 @@ final class Example implements AutoCloseable {
   private Terminal start(List<String> command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     builder.environment().put("JDK_JAVA_OPTIONS", QUICK_START);
-    // Maven sets it to the JDK of the tests, which may be too new for Spark
-    builder.environment().remove("JAVA_HOME");
+    builder.environment().put("JAVA_HOME", java17());
     terminals.add(new Terminal(builder, directory.resolve("terminal" + terminals.size() + ".log")));
     return terminals.getLast();
+  }
+
+  /** The JDK of the tests is too new for Spark and Flink. */
+  private static String java17() throws IOException {
+    if (System.getenv("JAVA17_HOME") != null) {
+      return System.getenv("JAVA17_HOME");
+    }
+    try (Stream<Path> all = Files.list(Path.of("/usr/lib/jvm"))) {
+      return all.map(Path::toString)
+          .filter(home -> home.contains("-17-"))
+          .sorted()
+          .findFirst()
+          .orElseThrow(() -> new AssertionError("install Java 17, or name one in JAVA17_HOME"));
+    }
   }
 
   TestCluster set() {

@@ -41,8 +41,7 @@ final class Libraries {
   }
 
   private static void warnOfCompactHeaders() {
-    int java = Runtime.version().feature();
-    if ((java == 25 || java == 26) && hasCompactHeaders()) {
+    if (Runtime.version().feature() <= 26 && hasCompactHeaders()) {
       System.getLogger("io.tapdb.embedded")
           .log(
               System.Logger.Level.WARNING,

@@ -17,7 +17,6 @@ import jdk.jfr.consumer.RecordingFile;
  * 25 on Linux.
  */
 record CpuSamples(long pid, Path file) {
-  static final int MIN_JAVA = 25;
   private static final String EVENT = "jdk.CPUTimeSample";
 
   /** The microseconds of all threads, and those of each stage. */

@@ -54,10 +54,6 @@ public final class SerialBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     report = options.report("serial");
-    if (Runtime.version().feature() < CpuSamples.MIN_JAVA) {
-      report.targets().inconclusive("samples of CPU time", "JDK 25", "" + Runtime.version());
-      return report.conclude();
-    }
     try (TemporaryDirectory directory = TemporaryDirectory.of("serial");
         TestCluster started = TestCluster.start(directory.path(), SetShape.of(2));
         TapClient client = started.connect("&w=majority")) {

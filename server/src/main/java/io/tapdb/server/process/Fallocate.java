@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import io.tapdb.oplog.io.FileDisk;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.ref.Reference;
-import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +28,9 @@ final class Fallocate implements FileDisk.Blocks {
   public synchronized boolean reserve(Path file, long size) {
     try {
       if (close == null) {
-        fallocate = CLibrary.link("fallocate", "JAVA_INT", "JAVA_INT", "JAVA_LONG", "JAVA_LONG");
-        open = CLibrary.link("open", "JAVA_LONG", "JAVA_INT");
-        close = CLibrary.link("close", "JAVA_INT");
+        fallocate = CLibrary.link("fallocate", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG);
+        open = CLibrary.link("open", ADDRESS, JAVA_INT);
+        close = CLibrary.link("close", JAVA_INT);
       }
       int descriptor = open(file);
       if (descriptor < 0) {
@@ -45,11 +49,9 @@ final class Fallocate implements FileDisk.Blocks {
         file.toAbsolutePath()
             .toString()
             .getBytes(Charset.forName(System.getProperty("native.encoding")));
-    ByteBuffer text = ByteBuffer.allocateDirect(name.length + 1).put(0, name);
-    try {
-      return (int) open.invokeExact(CLibrary.addressOf(text), O_WRONLY);
-    } finally {
-      Reference.reachabilityFence(text);
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment text = arena.allocate(name.length + 1L).copyFrom(MemorySegment.ofArray(name));
+      return (int) open.invokeExact(text, O_WRONLY);
     }
   }
 }

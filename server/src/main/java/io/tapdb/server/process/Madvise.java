@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.tapdb.server.process;
 
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
@@ -19,7 +23,7 @@ final class Madvise {
 
   Madvise() {
     try {
-      madvise = CLibrary.link("madvise", "JAVA_LONG", "JAVA_LONG", "JAVA_INT");
+      madvise = CLibrary.link("madvise", JAVA_LONG, JAVA_LONG, JAVA_INT);
       pageBytes = (int) CLibrary.link("getpagesize").invokeExact();
     } catch (Throwable failed) {
       throw new UnsupportedOperationException(failed);
@@ -30,7 +34,7 @@ final class Madvise {
   void discard(ByteBuffer buffer) {
     int result;
     try {
-      long address = CLibrary.addressOf(buffer);
+      long address = MemorySegment.ofBuffer(buffer).address();
       long from = Math.ceilDiv(address, pageBytes) * pageBytes;
       long to = (address + buffer.remaining()) / pageBytes * pageBytes;
       result = from < to ? (int) madvise.invokeExact(from, to - from, MADV_DONTNEED) : 0;

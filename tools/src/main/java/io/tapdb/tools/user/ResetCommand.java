@@ -123,7 +123,7 @@ final class ResetCommand implements Callable<Integer> {
     }
   }
 
-  // Console.isTerminal, which the check suggests, is not in Java 21
+  // since Java 25, there is again no console without a terminal
   @SuppressWarnings("SystemConsoleNull")
   private String password() throws IOException {
     if (passwordFile != null) {

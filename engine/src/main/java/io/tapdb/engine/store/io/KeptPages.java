@@ -2,7 +2,7 @@
 package io.tapdb.engine.store.io;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
+import java.lang.foreign.Arena;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
@@ -12,17 +12,11 @@ import java.nio.file.Path;
  * read from the disk. But Linux drops no page that is mapped. Belongs to one thread.
  */
 final class KeptPages implements AutoCloseable {
-  /** A mapped buffer lasts until it is collected; an arena ends at once, but is a preview in 21. */
-  private static final Class<?> ARENA = foreign("Arena");
-
-  private static final Method NEW_ARENA = method(ARENA, "ofConfined");
-  private static final Method MAP =
-      method(FileChannel.class, "map", FileChannel.MapMode.class, long.class, long.class, ARENA);
-  private static final Method LOAD = method(foreign("MemorySegment"), "load");
-  private static final Method UNMAP = method(ARENA, "close");
-
   private final Path path;
-  private Object arena;
+
+  /** A mapped buffer would last until it is collected; an arena ends at once. */
+  private Arena arena;
+
   private long mapped;
   private boolean failed;
 
@@ -38,11 +32,11 @@ final class KeptPages implements AutoCloseable {
     try (FileChannel file = FileChannel.open(path)) {
       long size = file.size();
       if (size > mapped) {
-        arena = arena == null ? NEW_ARENA.invoke(null) : arena;
-        LOAD.invoke(MAP.invoke(file, FileChannel.MapMode.READ_ONLY, mapped, size - mapped, arena));
+        arena = arena == null ? Arena.ofConfined() : arena;
+        file.map(FileChannel.MapMode.READ_ONLY, mapped, size - mapped, arena).load();
         mapped = size;
       }
-    } catch (IOException | ReflectiveOperationException unmappable) {
+    } catch (IOException | RuntimeException | InternalError unmappable) {
       // only later reads get slower; the writer notices a failing disk itself
       failed = true;
     }
@@ -55,29 +49,9 @@ final class KeptPages implements AutoCloseable {
   /** Leaves the pages to the system, like those of any file. */
   @Override
   public void close() {
-    try {
-      if (arena != null) {
-        UNMAP.invoke(arena);
-        arena = null;
-      }
-    } catch (ReflectiveOperationException failure) {
-      throw new IllegalStateException(failure);
-    }
-  }
-
-  private static Class<?> foreign(String name) {
-    try {
-      return Class.forName("java.lang.foreign." + name);
-    } catch (ClassNotFoundException missing) {
-      throw new LinkageError(name, missing);
-    }
-  }
-
-  private static Method method(Class<?> owner, String name, Class<?>... parameters) {
-    try {
-      return owner.getMethod(name, parameters);
-    } catch (NoSuchMethodException missing) {
-      throw new LinkageError(name, missing);
+    if (arena != null) {
+      arena.close();
+      arena = null;
     }
   }
 }
