@@ -98,9 +98,10 @@
     <snappy-java.version>1.1.10.13</snappy-java.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <mongodb-crypt.version>5.13.0</mongodb-crypt.version>
-    <quickjs4j.version>0.1.1</quickjs4j.version>
+    <!-- The sandbox relies on the memory layout and the imports of this build of QuickJS. -->
+    <quickjs4j.version>0.1.0</quickjs4j.version>
     <!-- the version that has compiled that QuickJS -->
-    <endive.version>1.1.0</endive.version>
+    <endive.version>1.0.0</endive.version>
     <tink.version>1.24.0</tink.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

@@ -181,11 +181,11 @@ class LauncherBuildTest {
     assertThat(tapdb("demo").out()).contains("io.tapdb.server.Main");
     assertThat(archives()).isEmpty();
 
-    assertThat(tapdb("start").out()).contains("node-21.jsa");
-    assertThat(archives()).containsOnly("node-21.jsa", "tools-21.jsa");
+    assertThat(tapdb("start").out()).contains("node-25.jsa");
+    assertThat(archives()).containsOnly("node-25.jsa", "tools-25.jsa");
     assertThat(Files.readAllLines(calls)).singleElement().asString().contains("-Dpartial");
 
-    assertThat(tapdb("backup").out()).contains("backup-21.jsa");
+    assertThat(tapdb("backup").out()).contains("backup-25.jsa");
     assertThat(Files.readAllLines(calls)).hasSize(2).last().asString().doesNotContain("-Dpartial");
     for (String command : List.of("demo", "shell", "migrate", "sim", "build")) {
       assertThat(tapdb(command).err()).as(command).isEmpty();
@@ -321,7 +321,7 @@ class LauncherBuildTest {
   @Test
   void aShellThatFailsOnceIsRehearsedAgain() throws Exception {
     assertThat(run("FAILURES=1").err()).doesNotContain("warning");
-    assertThat(root.resolve("target/dist/current/tools-21.jsa")).exists();
+    assertThat(root.resolve("target/dist/current/tools-25.jsa")).exists();
   }
 
   @Test

@@ -26,6 +26,7 @@ class DocsTest {
           "GridFS",
           "TapDB",
           "MongoDB",
+          "DuckDB",
           "RocksDB",
           "PostgreSQL",
           "PyMongo",

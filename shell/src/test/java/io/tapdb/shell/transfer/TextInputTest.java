@@ -55,6 +55,7 @@ class TextInputTest {
   @CsvSource({
     "windows-1252, 'Ort;Straße;Name\nMünchen;Bäckergasse;Jörg\nKöln;Große Allee;Änne\n'",
     "windows-1252, 'id,name\n1,José\n'",
+    "windows-1252, 'Prénom;Ville\nHélène;Sète\n'",
     "windows-1251, 'имя,город\nОльга,Казань\nИван,Москва\nСергей,Омск\n'",
     "windows-1253, 'όνομα,πόλη\nΓιώργος,Αθήνα\nΜαρία,Πάτρα\n'",
     "Shift_JIS, '名前,都市\n山田太郎,東京\n鈴木花子,大阪\nサトウ,なごや\n'",
@@ -84,7 +85,6 @@ class TextInputTest {
       delimiter = '|',
       textBlock =
           """
-          windows-1252 | Prénom;Ville~Hélène;Sète | ISO-8859-2 (Hélčne) or windows-1252 (Hélène)
           windows-1254 | Ürün;Şehir~Çay;Muğla     | windows-1254 (Şehir) or windows-1252 (Þehir)
           windows-1254 | Ürün~Bu satir otuz harften daha uzun bir Şehir~Çay;Muğla | windows-1254 (… daha uzun bir Şehir) or windows-1252 (… daha uzun bir Þehir)
           """)
