@@ -217,14 +217,12 @@ final class FileFetch implements Closeable {
   }
 
   private void fetchedWasVerified(StoredFile file, IOException failure) {
-    if (failure == null) {
-      sound.add(file);
-    } else if (failure instanceof DamagedFileException ofIndex && file.isDispensable()) {
-      listener.searchFileDamaged(ofIndex);
-    } else if (failure instanceof DamagedFileException arrived) {
-      damaged = arrived;
-    } else {
-      unreadable = failure;
+    switch (failure) {
+      case null -> sound.add(file);
+      case DamagedFileException ofIndex when file.isDispensable() ->
+          listener.searchFileDamaged(ofIndex);
+      case DamagedFileException arrived -> damaged = arrived;
+      default -> unreadable = failure;
     }
   }
 

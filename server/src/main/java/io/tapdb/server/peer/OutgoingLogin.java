@@ -95,25 +95,23 @@ final class OutgoingLogin extends ByteToMessageDecoder {
    */
   private void handshakeFailed(Throwable cause) {
     String failed = "the TLS handshake failed: ";
-    if (cause instanceof NotSslRecordException) {
-      fail(
-          CallFailure.other(
-              failed
-                  + "the answer is not TLS; start it with --tlsMode, which needs version 0.5.0 or later"));
-    } else if (cause instanceof SslHandshakeTimeoutException) {
-      fail(
-          CallFailure.other(
-              "the TLS handshake got no answer in time; it may be overloaded, frozen or cut off"));
-    } else if (cause instanceof SSLException) {
-      fail(CallFailure.other(failed + RepeatedWarnings.reason(cause)));
-    } else {
-      fail(
-          new CallFailure(
-              Kind.BROKEN,
-              failed
-                  + RepeatedWarnings.reason(cause)
-                  + "; it may be overloaded, or run without --tlsMode"));
-    }
+    fail(
+        switch (cause) {
+          case NotSslRecordException _ ->
+              CallFailure.other(
+                  failed
+                      + "the answer is not TLS; start it with --tlsMode, which needs version 0.5.0 or later");
+          case SslHandshakeTimeoutException _ ->
+              CallFailure.other(
+                  "the TLS handshake got no answer in time; it may be overloaded, frozen or cut off");
+          case SSLException _ -> CallFailure.other(failed + RepeatedWarnings.reason(cause));
+          default ->
+              new CallFailure(
+                  Kind.BROKEN,
+                  failed
+                      + RepeatedWarnings.reason(cause)
+                      + "; it may be overloaded, or run without --tlsMode");
+        });
   }
 
   private void logIn(SSLSession session) {

@@ -60,6 +60,7 @@ class CompressorsTest {
             ServerProcess.withFlags(
                 directory,
                 "-Dorg.xerial.snappy.use.systemlib=true",
+                "-Dorg.xerial.snappy.purejava=false",
                 "-DZstdNativePath=/nowhere.so");
         WireClient client = new WireClient(node.port())) {
       assertThat(offered(client)).containsExactly("zlib");

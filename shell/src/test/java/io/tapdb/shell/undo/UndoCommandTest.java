@@ -48,7 +48,7 @@ class UndoCommandTest {
       ToolRun applied = ToolRun.of("undo", uri, id, "--apply");
 
       assertThat(applied.code()).isEqualTo(3);
-      assertThat(applied.out()).contains("1 have a later write", "test.orders_conflicts_" + id);
+      assertThat(applied.out()).contains("1 with a later write", "test.orders_conflicts_" + id);
       assertThat(orders.countDocuments(new Document("price", 9))).isEqualTo(1199);
       assertThat(ToolRun.of("undo", uri, "--apply").err()).contains("need the id of a statement");
     } finally {

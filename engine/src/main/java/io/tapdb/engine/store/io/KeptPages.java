@@ -25,6 +25,7 @@ final class KeptPages implements AutoCloseable {
   }
 
   /** Keeps all that the file has now, if the system can. */
+  @SuppressWarnings("MustBeClosedChecker") // close() ends the arena
   void extend() {
     if (failed) {
       return;
