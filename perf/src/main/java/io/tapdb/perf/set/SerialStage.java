@@ -30,7 +30,7 @@ enum SerialStage {
   /**
    * The stage that a thread is in, if any.
    *
-   * @param methods of its stack, such as {@code CommitLane.drain}
+   * @param methods of its stack, such as {@code LaneRunner.drain}
    */
   static Optional<Share> of(String thread, List<String> methods) {
     if (methods.contains("Oplog.commit") && methods.contains("FileChannelImpl.force")) {
@@ -44,7 +44,7 @@ enum SerialStage {
   }
 
   private static SerialStage whole(String thread, List<String> methods) {
-    if (methods.contains("CommitLane.drain") || methods.contains("CommitLane.endPause")) {
+    if (methods.contains("LaneRunner.drain") || methods.contains("LaneRunner.endPause")) {
       return LANE;
     }
     if (methods.contains("OplogApplier.apply")) {
