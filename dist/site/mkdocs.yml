@@ -90,7 +90,6 @@ nav:
           - docs/operate/troubleshooting.md
           - docs/operate/replace-machine.md
           - docs/operate/undo.md
-          - docs/operate/point-in-time-recovery.md
           - docs/operate/rollback.md
           - docs/operate/damage.md
           - docs/operate/disk-and-memory.md
@@ -114,14 +113,6 @@ nav:
       - Back up and restore:
           - docs/operate/backup.md
           - docs/operate/restore.md
-          - docs/operate/recovery-drill.md
-          - docs/operate/object-storage.md
-          - docs/operate/object-lock.md
-          - docs/operate/encryption.md
-          - docs/operate/kubernetes-backups.md
-          - docs/operate/mongodump.md
-          - docs/operate/copying.md
-          - docs/operate/jobs.md
       - Watch:
           - docs/operate/console.md
           - docs/operate/metrics.md
@@ -135,6 +126,7 @@ nav:
           - docs/operate/upgrading.md
           - docs/operate/definitions.md
   - Replicate:
+      - docs/operate/copying.md
       - docs/replicate/links.md
       - docs/replicate/cluster-replication.md
       - docs/replicate/takeover.md

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goal: the recipes of docs/operate/recovery-drill.md work. Method: its shell blocks run as one
- * script in an empty directory, on free ports.
+ * Goal: the practice at the end of docs/operate/restore.md works. Method: its shell blocks run as
+ * one script in an empty directory, on free ports.
  */
 class BackupPageTest {
   private static final Path PAGE =
-      Path.of(System.getProperty("tapdb.root"), "docs/operate/recovery-drill.md");
+      Path.of(System.getProperty("tapdb.root"), "docs/operate/restore.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
   private static final Pattern PORT = Pattern.compile("\\b2810(\\d)\\b");
   private static final int PORTS = 5;
@@ -39,8 +39,7 @@ class BackupPageTest {
   @Tag("release")
   @Timeout(600)
   void theRecipesDoWhatTheySay() throws IOException, InterruptedException {
-    String recipes = Files.readString(PAGE).split("\n## ", -1)[1];
-    assertThat(recipes).startsWith("Recipes");
+    String recipes = Files.readString(PAGE).split("\n## Practise a recovery\n", -1)[1];
     String blocks =
         BLOCK.matcher(recipes).results().map(block -> block.group(1)).collect(Collectors.joining());
     int first = Ports.next(PORTS);

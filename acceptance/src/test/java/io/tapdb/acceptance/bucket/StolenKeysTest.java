@@ -24,13 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Goal: in a bucket with Object Lock, somebody with the tool's keys destroys nothing. Method: on
  * SeaweedFS, objects are overwritten and deleted beside a follower, and then the set is lost. The
- * commands of docs/operate/object-lock.md must bring back the last write.
+ * commands of docs/reference/backup-storage.md must bring back the last write.
  */
 @Tag("release")
 @Timeout(900)
 class StolenKeysTest {
   private static final Path PAGE =
-      Path.of(System.getProperty("tapdb.root"), "docs/operate/object-lock.md");
+      Path.of(System.getProperty("tapdb.root"), "docs/reference/backup-storage.md");
   private static final String RESTORE =
       "./tapdb restore --dir s3://backups/rs0 --encryption-key-file backup.key ";
 
