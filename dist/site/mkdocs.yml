@@ -157,7 +157,6 @@ nav:
           - docs/reference/replica-sets.md
           - docs/reference/healing.md
           - docs/reference/data-directory.md
-          - docs/reference/search-index-upkeep.md
           - docs/reference/links.md
           - docs/reference/cluster-replication.md
           - docs/reference/metrics.md
