@@ -73,6 +73,7 @@ nav:
           - docs/use/time-series.md
           - docs/use/field-encryption.md
       - Query:
+          - docs/use/queries.md
           - docs/use/indexes.md
           - docs/use/query-plans.md
           - docs/use/transactions.md
