@@ -5,6 +5,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 mkdir -p target
+# shellcheck source=outside.sh
+source .ci/outside.sh
 
 # Runs a command, and says how it ended and how long it took.
 step() {

@@ -64,6 +64,13 @@ final class TidyRules {
   private static final Pattern REPOSITORIES =
       Pattern.compile("<(repository|pluginRepository|mirror|distributionManagement)>");
   private static final Pattern ISSUE_NUMBERS = Pattern.compile("(?i)\\bissue #?\\d");
+
+  /** A path that leaves the project's directory, in Java or in a script. */
+  private static final Pattern OUTSIDE =
+      Pattern.compile(
+          "(\\b(ROOT|PROJECT)|\"tapdb\\.root\"\\)+|\\$\\{?root}?)"
+              + "(\\s*\\.(resolveSibling|getParent)\\(|(\\s*\\.resolve\\(|,|\\s*\\+)?\\s*\"?/?\\.\\.[/\"])");
+
   private static final Pattern SENTENCE = Pattern.compile("(?s)(.*?\\.)(?:\\s|$).*");
   private static final Pattern EMPTY_SENTENCE =
       Pattern.compile("(?i)(this|class|interface|represents|implementation of|the class)\\b.*");
@@ -107,6 +114,23 @@ final class TidyRules {
   private static boolean containsDirectory(String line, String directory) {
     int at = line.indexOf(directory);
     return at == 0 || (at > 0 && !Character.isLetterOrDigit(line.charAt(at - 1)));
+  }
+
+  /** Paths from the project's directory to one outside it. Only the scripts of CI may have such. */
+  static List<String> outside(Source source) {
+    if (source.path().startsWith(".ci/")) {
+      return List.of();
+    }
+    return OUTSIDE
+        .matcher(source.text())
+        .results()
+        .map(
+            found ->
+                source.path()
+                    + " leaves the project by "
+                    + found.group()
+                    + ": take the directory from a variable, which .ci/outside.sh may set")
+        .toList();
   }
 
   /** Violations of a Java file as a whole. */

@@ -45,6 +45,25 @@ class TidyRulesTest {
     assertThat(shape(main(GOOD))).isEmpty();
   }
 
+  /** The samples have an underscore, or this file would break the rule. */
+  @Test
+  void pathsOutOfTheProjectAreFound() {
+    for (String sample :
+        List.of(
+            "Released.ROOT_.resolveSibling(\"data\")",
+            "PROJECT_\n    .getParent()",
+            "ROOT_.resolve(\"../data\")",
+            "Path.of(System.getProperty(\"tapdb.root\")_, \"../data\")",
+            "System.getProperty(\"tapdb.root\")_ + \"/../data\"",
+            "data=$root_/../data")) {
+      String text = sample.replace("_", "");
+      assertThat(TidyRules.outside(test(text))).as(text).hasSize(1);
+      assertThat(TidyRules.outside(new Source(".ci/run", text.lines().toList()))).isEmpty();
+    }
+    assertThat(TidyRules.outside(test("ROOT.resolve(\"docs\").resolveSibling(\"dist\")")))
+        .isEmpty();
+  }
+
   @Test
   void longFilesAreFound() {
     String longMain = LICENSE + "\n".repeat(TidyRules.MAIN_LINES);

@@ -45,6 +45,11 @@ class TidyTest {
   }
 
   @Test
+  void noFileNamesADirectoryOutsideTheProject() {
+    assertThat(all(sources.stream().map(TidyRules::outside))).isEmpty();
+  }
+
+  @Test
   void everyPackageIsDescribed() {
     assertThat(TidyRules.packages(sources)).isEmpty();
   }

@@ -2,6 +2,7 @@
 package io.tapdb.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.harness.set.TestCluster;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bson.Document;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,22 +26,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Goal: nodes, sets and backups that other people created with a release open completely. Method:
- * archives in a directory next to the project, if there are any, are opened and compared with what
- * is {@link Expected}. A set is started twice, the second time with access control if it has users.
- * Its members have fixed ports, so only one such test can run at a time.
+ * the archives in the directory that {@code RELEASED_DIRECTORIES} names are opened and compared
+ * with what is {@link Expected}. A set is started twice, the second time with access control if it
+ * has users. Its members have fixed ports, so only one such test can run at a time.
  */
 @Tag("full")
 class OthersDirectoriesTest {
-  private static final Path OTHERS = Released.ROOT.resolveSibling("shared").resolve("released");
+  private static final String OTHERS = System.getenv().getOrDefault("RELEASED_DIRECTORIES", "");
   private static final String ENDING = ".tar.xz";
 
   @TempDir private Path directory;
 
+  @BeforeAll
+  static void needsTheArchives() {
+    assumeFalse(OTHERS.isEmpty(), "RELEASED_DIRECTORIES names no directory");
+  }
+
   private static List<Path> archives(String kind) throws IOException {
-    if (!Files.isDirectory(OTHERS)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.walk(OTHERS.toRealPath())) {
+    try (Stream<Path> all = Files.walk(Path.of(OTHERS).toRealPath())) {
       return all.filter(each -> each.toString().endsWith(ENDING) && name(each).startsWith(kind))
           .sorted()
           .toList();

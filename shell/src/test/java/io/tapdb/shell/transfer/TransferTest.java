@@ -3,6 +3,7 @@ package io.tapdb.shell.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.tapdb.driver.TapClient;
 import io.tapdb.driver.TapCollection;
@@ -45,8 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("release")
 class TransferTest {
-  /** Real documents, if they are in a directory next to the project. */
-  private static final Path SAMPLES = Path.of(System.getProperty("tapdb.root"), "../shared/data");
+  /** A directory with real documents. */
+  private static final String SAMPLES = System.getenv().getOrDefault("DOCUMENTS", "");
 
   private static final String ALL_TYPES =
       """
@@ -155,14 +156,12 @@ class TransferTest {
 
   @Test
   void realFilesSurviveExportAndImport() throws IOException {
-    if (!Files.isDirectory(SAMPLES)) {
-      System.out.println("no " + SAMPLES + ": every type is covered by made-up documents only");
-      return;
-    }
+    assumeFalse(SAMPLES.isEmpty(), "DOCUMENTS names no directory");
     List<Path> files;
-    try (Stream<Path> all = Files.list(SAMPLES)) {
+    try (Stream<Path> all = Files.list(Path.of(SAMPLES))) {
       files = all.filter(path -> path.toString().matches(".*\\.json(\\.gz)?")).sorted().toList();
     }
+    assertThat(files).isNotEmpty();
     for (Path sample : files) {
       String stem = sample.getFileName().toString().replaceAll("\\..*", "");
       ToolRun run = transfer("import", stem, sample);
