@@ -79,7 +79,9 @@ class NightlySyncTest {
           tools.succeeded(
               tools.tapdb("shell", uriB, "--eval", "origin = '" + uriA + "'", EXAMPLE + "/job.js"));
 
-      assumeTrue(midnights.equals(List.of(midnight(SHANGHAI), midnight(NEW_YORK))));
+      assumeTrue(
+          midnights.equals(List.of(midnight(SHANGHAI), midnight(NEW_YORK))),
+          "a day has ended during the test");
       assertThat(offline).contains("Restored collection \"db1.mt\"", "2 indexes");
       assertThat(restored).isEqualTo(since(origin, midnights.getFirst())).isGreaterThan(100);
       assertThat(online).containsPattern("syncDB +\\| FINISHED").contains("today's trades");

@@ -51,7 +51,7 @@ class DiskFullTest {
         disk.isPresent()
             ? "disk full: on a tmpfs of " + megabytes + " MB"
             : "disk full: mounting is not allowed here, only the simulated disk is tested");
-    Assumptions.assumeTrue(disk.isPresent());
+    Assumptions.assumeTrue(disk.isPresent(), "mounting is not permitted");
     return disk.get();
   }
 

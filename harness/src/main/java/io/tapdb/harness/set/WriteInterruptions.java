@@ -44,13 +44,14 @@ public final class WriteInterruptions {
     double timeout = shape.electionTimeoutSeconds() + BEYOND_TIMEOUT;
     if (loss == PrimaryLoss.STEP_DOWN) {
       targets.atMost(name + ": median", MEDIAN_OF_STEP_DOWN, median(), " s");
-    } else if (loss == PrimaryLoss.KILL && !shape.detectsDeadProcess()) {
-      targets.below(name + ": mean", timeout, mean(), " s");
-    } else {
-      if (loss == PrimaryLoss.KILL) {
-        targets.atMost(name + ": median", MEDIAN_OF_KILLED, median(), " s");
-      }
+    } else if (loss == PrimaryLoss.FREEZE) {
       targets.atMost(name + ": longest", timeout, longest(), " s");
+    } else if (shape.detectsDeadProcess()) {
+      targets.below(name + ": median", MEDIAN_OF_KILLED, median(), " s");
+      // no round may wait for the timeout
+      targets.atMost(name + ": longest", BEYOND_TIMEOUT, longest(), " s");
+    } else {
+      targets.below(name + ": mean", timeout, mean(), " s");
     }
   }
 

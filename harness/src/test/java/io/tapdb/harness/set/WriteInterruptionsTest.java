@@ -27,9 +27,9 @@ class WriteInterruptionsTest {
 
   @Test
   void aKilledPrimaryIsReplacedBeforeAnyTimeout() {
-    assertThat(missed(PrimaryLoss.KILL, DEFAULT, 0.3, 1, 12)).isEmpty();
-    assertThat(missed(PrimaryLoss.KILL, DEFAULT, 0.3, 1.1, 12.1)).hasSize(2);
-    assertThat(missed(PrimaryLoss.KILL, QUICK, 0.3, 0.3, 4.1)).hasSize(1);
+    assertThat(missed(PrimaryLoss.KILL, DEFAULT, 0.3, 0.99, 2)).isEmpty();
+    assertThat(missed(PrimaryLoss.KILL, DEFAULT, 0.3, 1, 2.1)).hasSize(2);
+    assertThat(missed(PrimaryLoss.KILL, DEFAULT, 0.3, 0.3, 10.2)).hasSize(1);
   }
 
   @Test

@@ -87,7 +87,7 @@ class NodeWorkersTest {
 
   @Test
   void helperTakesAnIdleProcessorUntilShortRequestsArrive() {
-    assumeTrue(Runtime.getRuntime().availableProcessors() > 1);
+    assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "there is one processor");
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     LongFunction<WorkAhead.Result> piece =
         number -> {
