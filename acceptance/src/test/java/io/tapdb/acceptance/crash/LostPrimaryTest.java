@@ -24,7 +24,6 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -52,6 +51,16 @@ class LostPrimaryTest {
   private static final int ALREADY_INITIALIZED = 23;
   private static final int INVALID_CONFIG = 93;
   private static final int NEW_CONFIG_INCOMPATIBLE = 103;
+  private static final String EVIDENCE = "evidenceOfDeath";
+
+  /**
+   * What has followed the kill of a primary.
+   *
+   * @param seconds without an acknowledged write
+   * @param reason why its successor has run
+   * @param terms more than one if the first ballot had no winner
+   */
+  private record Failover(double seconds, String reason, long terms) {}
 
   @TempDir private static Path directory;
 
@@ -63,17 +72,24 @@ class LostPrimaryTest {
     SharedSet.electQuickly(set);
   }
 
+  /** Evidence is valid for two seconds, which a machine that runs other tests can miss once. */
   @Test
-  void aKilledPrimaryIsReplacedAndComesBackWithWhatItMissed() throws Exception {
-    // a busy machine may need long, but not for ever
-    assertThat(Arrays.stream(kill(set, 2)).max().orElseThrow()).as("seconds").isLessThan(60);
+  void aKilledPrimaryIsReplacedWithoutTheTimeoutAndComesBackWithWhatItMissed() throws Exception {
+    assertThat(kill(set, 2)).extracting(Failover::reason).contains(EVIDENCE);
   }
 
   @Test
   @Tag("soak")
   void aSetOfDefaultSettingsLosesItsPrimaryTenTimes() throws Exception {
     try (TestCluster own = TestCluster.start(directory.resolve("own"), DEFAULT)) {
-      report(PrimaryLoss.KILL, kill(own, Soak.scale(10, 5)));
+      List<Failover> failovers = kill(own, Soak.scale(10, 5));
+      report(PrimaryLoss.KILL, failovers.stream().mapToDouble(Failover::seconds).toArray());
+      // a second ballot follows at once, but may be begun by the election's timer
+      assertThat(failovers)
+          .filteredOn(failover -> failover.terms == 1)
+          .hasSizeGreaterThan(failovers.size() / 2)
+          .extracting(Failover::reason)
+          .containsOnly(EVIDENCE);
     }
   }
 
@@ -101,9 +117,8 @@ class LostPrimaryTest {
     System.out.println(loss + ": " + new WriteInterruptions(seconds));
   }
 
-  /** Returns for each round the seconds without an acknowledged write. */
-  private static double[] kill(TestCluster set, int rounds) throws Exception {
-    double[] seconds = new double[rounds];
+  private static List<Failover> kill(TestCluster set, int rounds) throws Exception {
+    List<Failover> failovers = new ArrayList<>();
     try (TapClient client = set.connect("");
         SteadyWriter writer = new SteadyWriter(client, "killed");
         SteadyReader reader = new SteadyReader(client, "killed")) {
@@ -111,6 +126,7 @@ class LostPrimaryTest {
         SetChecks.settle(set);
         SetChecks.awaitMore(writer);
         int primary = set.primary();
+        long term = election(set).getLong("electionTerm");
         int writes = writer.count();
         long killed = System.nanoTime();
         set.process(primary).kill();
@@ -118,14 +134,26 @@ class LostPrimaryTest {
         TestCluster.await("another primary", () -> set.primary() >= 0);
         assertThat(reader.count()).as("reads without a primary").isGreaterThan(reads);
         SetChecks.awaitMore(writer);
-        seconds[round] = writer.longestGap(writes, killed);
+        Document won = election(set);
+        failovers.add(
+            new Failover(
+                writer.longestGap(writes, killed),
+                won.getString("lastElectionReason"),
+                won.getLong("electionTerm") - term));
         set.startMember(primary);
         SetChecks.awaitState(set, primary, "SECONDARY");
       }
       assertThat(reader.failures()).isEmpty();
       SetChecks.conclude(set, client, writer, ALL);
     }
-    return seconds;
+    System.out.println(failovers);
+    return failovers;
+  }
+
+  /** How the primary was elected. */
+  private static Document election(TestCluster set) {
+    return set.admin(set.awaitPrimary(), new Document("replSetGetStatus", 1))
+        .get("electionCandidateMetrics", Document.class);
   }
 
   @Test

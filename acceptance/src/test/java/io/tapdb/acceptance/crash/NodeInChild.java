@@ -130,7 +130,8 @@ final class NodeInChild implements AutoCloseable {
 
   /** Stops the process regularly and returns its exit code. */
   int stop() {
-    process.destroy();
+    // Process.destroy would also close the output, which has lines to come
+    process.toHandle().destroy();
     return awaitEnd();
   }
 
