@@ -51,6 +51,7 @@ final class CostComparison implements CostTolerance.Probe {
   private final Set<Workload.Index> hidden = new HashSet<>();
   private List<Workload.Index> indexes = List.of();
   private long documents;
+  private long costliestOfShape;
 
   CostComparison(ProfiledServer mongod, ProfiledServer tapdb) {
     this.mongod = mongod;
@@ -79,11 +80,19 @@ final class CostComparison implements CostTolerance.Probe {
     }
   }
 
+  /** The requests from now on differ only in their constants. */
+  void beginShape() {
+    costliestOfShape = 0;
+  }
+
   /** Judges the last request, after the others have filled empty plan caches. */
   Verdict replay(List<BsonDocument> requests, boolean checksAnswer) {
-    for (ProfiledServer server : List.of(mongod, tapdb)) {
-      server.forgetPlans();
-      requests.subList(0, requests.size() - 1).forEach(server::run);
+    mongod.forgetPlans();
+    tapdb.forgetPlans();
+    beginShape();
+    for (BsonDocument earlier : requests.subList(0, requests.size() - 1)) {
+      mongod.run(earlier);
+      remember(tapdb.measure(earlier).cost());
     }
     return judge(requests.getLast(), checksAnswer);
   }
@@ -122,9 +131,16 @@ final class CostComparison implements CostTolerance.Probe {
           ? new Verdict("MongoDB's plan changes its answer", null)
           : wrong("MongoDB's", query, expected.reply(), found);
     }
-    return found.cost().triesTooMuchBeside(expected.cost(), indexes.size())
-        ? excess("trials", query, expected.cost(), found.cost())
-        : judge(query, expected.cost(), found.cost());
+    Verdict verdict =
+        found.cost().triesTooMuchBeside(expected.cost(), indexes.size())
+            ? excess("trials", query, expected.cost(), found.cost())
+            : judge(query, expected.cost(), found.cost());
+    remember(found.cost());
+    return verdict;
+  }
+
+  private void remember(Cost cost) {
+    costliestOfShape = Math.max(costliestOfShape, cost.examined());
   }
 
   /**
@@ -134,6 +150,7 @@ final class CostComparison implements CostTolerance.Probe {
   Verdict judgeSettled(BsonDocument request) {
     Cost expected = mongod.measure(request).cost();
     tapdb.forgetPlans();
+    beginShape();
     BsonDocument first = tapdb.run(request);
     IntStream.range(2, SETTLED_RUN).forEach(run -> tapdb.run(request));
     ProfiledServer.Outcome found = tapdb.measure(request);
@@ -248,6 +265,11 @@ final class CostComparison implements CostTolerance.Probe {
   @Override
   public long documents() {
     return documents;
+  }
+
+  @Override
+  public long costliestOfShape() {
+    return costliestOfShape;
   }
 
   @Override

@@ -36,6 +36,11 @@ class CostJudgingTest {
     }
 
     @Override
+    public long costliestOfShape() {
+      return 0;
+    }
+
+    @Override
     public Cost costOnNode(BsonDocument request) {
       return new Cost(2000, 2000, false, "IXSCAN {\"a\": 1}");
     }
@@ -242,6 +247,12 @@ class CostJudgingTest {
   @CsvSource({"100, 20, false", "100, 21, true", "0, 10, false"})
   void theTenthRunMayPlanATenthAndTen(long keys, long planning, boolean tooMuch) {
     assertThat(new Cost(keys, 0, false, "", planning).plansTooMuch()).isEqualTo(tooMuch);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "5000, 5", "50000, 21", "500000, 132", "50000000, 10310"})
+  void theLimitOfARunApproachesTheRate(long requests, long allowed) {
+    assertThat(ExcessRate.allowedAmong(requests)).isEqualTo(allowed);
   }
 
   @Test

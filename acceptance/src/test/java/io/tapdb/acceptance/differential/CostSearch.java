@@ -34,9 +34,6 @@ final class CostSearch {
   /** For so many shapes, one more gets a {@link LongRun}. */
   private static final int SHAPES_PER_RUN = 40;
 
-  /** Of so many requests, one may cost too much. */
-  private static final int REQUESTS_PER_EXCESS = 5000;
-
   /** The requests of one shape, up to the one that differs. */
   private record Finding(List<BsonDocument> requests, CostComparison.Verdict verdict) {}
 
@@ -83,6 +80,7 @@ final class CostSearch {
   }
 
   private Optional<Finding> judge(List<BsonDocument> requests, boolean settles) {
+    comparison.beginShape();
     for (int i = 0; i < requests.size(); i++) {
       CostComparison.Verdict verdict = comparison.judge(requests.get(i), true);
       if (settles && i == requests.size() - 1 && verdict.isWithinBound()) {
@@ -196,9 +194,13 @@ final class CostSearch {
     return differences.keySet().stream().anyMatch(kind -> kind.startsWith("answer"));
   }
 
-  /** Whether more requests have cost too much than a simple planner is worth. */
-  boolean hasTooManyExcesses() {
-    return sum(differences) > Math.ceilDiv(sum(passed) + sum(differences), REQUESTS_PER_EXCESS);
+  long requests() {
+    return sum(passed) + excesses();
+  }
+
+  /** The requests that differ, and that no {@link CostTolerance} covers. */
+  long excesses() {
+    return sum(differences);
   }
 
   private static int sum(Map<String, Integer> verdicts) {
@@ -207,9 +209,9 @@ final class CostSearch {
 
   /** How many requests were judged in which way. */
   String report() {
-    return sum(differences)
+    return excesses()
         + " of "
-        + (sum(passed) + sum(differences))
+        + requests()
         + " requests differ: "
         + passed
         + differences.entrySet().stream()

@@ -31,6 +31,9 @@ record CostTolerance(String quote, Predicate<Excess> test) {
     /** How many documents all collections have. */
     long documents();
 
+    /** The most that TapDB has examined for an earlier request of the shape; 0 without one. */
+    long costliestOfShape();
+
     Cost costOnNode(BsonDocument request);
 
     Cost costOnMongodWithoutCache(BsonDocument request);
@@ -65,7 +68,7 @@ record CostTolerance(String quote, Predicate<Excess> test) {
               "A join uses a partial, sparse or wildcard index", CostTolerance::hashesLater),
           new CostTolerance("An index that serves only the sort", CostTolerance::sortsFromTable),
           new CostTolerance("A `$limit` behind `$unwind`", CostTolerance::sortsBeforeUnwinding),
-          new CostTolerance("A trusted plan is kept", CostTolerance::trustsInJoin),
+          new CostTolerance("A trusted plan is kept", CostTolerance::trustsCachedPlan),
           new CostTolerance(
               "A sparse index on a field of the documents in an array",
               inOnePass(CostTolerance::sortsBySparse)),
@@ -339,10 +342,15 @@ record CostTolerance(String quote, Predicate<Excess> test) {
         .filter(index -> scanned.equals(Set.of(List.copyOf(index.getDocument("key").keySet()))));
   }
 
-  /** Trials find plans within the bound for a join, and the cached ones are not far worse. */
-  private static boolean trustsInJoin(Excess excess) {
-    return joins(excess.query)
-        && excess.tapdb.examined() <= TRUSTED_FACTOR * (excess.mongod.examined() + 100)
+  /**
+   * Earlier requests or lookups have left a plan in the cache, trials find one within the bound,
+   * and the cached one has not done far more than is usual for its shape.
+   */
+  private static boolean trustsCachedPlan(Excess excess) {
+    long earlier = excess.probe.costliestOfShape();
+    long usual = Math.max(earlier, excess.mongod.examined());
+    return (earlier > 0 || joins(excess.query))
+        && excess.tapdb.examined() <= TRUSTED_FACTOR * (usual + 100)
         && !excess.probe.costsTooMuchWithoutCache(excess.query.request());
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.bson.BsonDocument;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Goal: each tolerance excuses its own case, and not the same case beyond its bound. */
@@ -60,7 +61,9 @@ class CostToleranceTest {
    * Servers with 1,000 documents, of which 500 match any count. Without its limit a request reads
    * all of them, and without a cache MongoDB reads half.
    */
-  private record Probed(Cost tapdb, List<BsonDocument> indexes) implements CostTolerance.Probe {
+  private record Probed(
+      Cost tapdb, List<BsonDocument> indexes, long earlier, boolean isCostlyAfresh)
+      implements CostTolerance.Probe {
     @Override
     public long count(BsonDocument count) {
       return 500;
@@ -69,6 +72,11 @@ class CostToleranceTest {
     @Override
     public long documents() {
       return 1000;
+    }
+
+    @Override
+    public long costliestOfShape() {
+      return earlier;
     }
 
     @Override
@@ -88,7 +96,7 @@ class CostToleranceTest {
 
     @Override
     public boolean costsTooMuchWithoutCache(BsonDocument request) {
-      return false;
+      return isCostlyAfresh;
     }
   }
 
@@ -124,7 +132,7 @@ class CostToleranceTest {
             .orElseThrow();
     Predicate<String> excuses =
         text -> {
-          Probed servers = new Probed(cost(text), List.of(BsonDocument.parse(cells[2])));
+          Probed servers = new Probed(cost(text), List.of(BsonDocument.parse(cells[2])), 0, false);
           Query query = new Query(BsonDocument.parse(cells[1]));
           assertThat(servers.tapdb.excessOver(cost(cells[3]))).as(text).isPresent();
           return CostTolerance.ALL
@@ -133,5 +141,24 @@ class CostToleranceTest {
               .test(new CostTolerance.Excess(query, cost(cells[3]), servers.tapdb, servers));
         };
     assertThat(excuses).accepts(cells[4]).rejects(cells[5]);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "300, 2000, false, true",
+    "300, 2001, false, false",
+    "300, 2000, true, false",
+    "0, 300, false, false"
+  })
+  void aCachedPlanMayDoFiveTimesWhatEarlierRequestsDidIfATrialDoesBetter(
+      long earlier, long keys, boolean isCostlyAfresh, boolean may) {
+    Cost tapdb = new Cost(keys, 0, false, "IXSCAN");
+    CostTolerance.Excess excess =
+        new CostTolerance.Excess(
+            new Query(BsonDocument.parse("{count: 'c'}")),
+            new Cost(10, 0, false, "IXSCAN"),
+            tapdb,
+            new Probed(tapdb, List.of(), earlier, isCostlyAfresh));
+    assertThat(CostTolerance.covering(excess).isPresent()).isEqualTo(may);
   }
 }

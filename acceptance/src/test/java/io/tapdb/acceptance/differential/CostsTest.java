@@ -9,9 +9,9 @@ import io.tapdb.harness.product.ServerSet;
 import io.tapdb.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CostsTest {
   private static final int SEEDS = 3;
+
+  /** An hour, at six seconds for each. */
+  private static final int SEEDS_OF_SOAK = 600;
+
   private static final int SHAPES = Integer.getInteger("shapes", 200);
 
   @TempDir private Path directory;
@@ -33,7 +37,7 @@ class CostsTest {
     void run(CostComparison comparison, ProfiledServer node);
   }
 
-  /** Always the same seeds, or fewer on a slow machine. */
+  /** Always the same seeds, so only MongoDB's choices are left to chance. */
   @Test
   @Tag("full")
   void aFewWorkloadsCostNoMore() throws IOException {
@@ -41,32 +45,42 @@ class CostsTest {
     withServers(
         (comparison, node) -> {
           findsPlantedFaults(comparison, node);
-          search(comparison, Duration.ofSeconds(25), seeds);
+          search(
+              comparison,
+              seeds,
+              requests -> Math.ceilDiv(requests, ExcessRate.REQUESTS_PER_EXCESS));
         });
   }
 
   @Test
   @Tag("soak")
   void anHourOfWorkloadsCostsNoMore() throws IOException {
-    Duration length = Soak.searchTime();
-    withServers(
-        (comparison, node) -> search(comparison, length, Long.getLong("seeds", Long.MAX_VALUE)));
+    long seeds = Long.getLong("seeds", Soak.scale(SEEDS_OF_SOAK, 30));
+    withServers((comparison, node) -> search(comparison, seeds, ExcessRate::allowedAmong));
   }
 
-  private static void search(CostComparison comparison, Duration length, long maxSeeds) {
+  /**
+   * Compares a number of seeds, however long that takes.
+   *
+   * @param limit gives the most excesses for a number of requests
+   */
+  private static void search(CostComparison comparison, long seeds, LongUnaryOperator limit) {
     CostSearch search =
         new CostSearch(comparison, Integer.getInteger("examples", 2), System.out::println);
     boolean keepsGoing = Boolean.getBoolean("keepGoing");
     long first = Long.getLong("seed", 1);
     long seed = first;
-    long end = System.nanoTime() + length.toNanos();
     do {
       search.compare(seed++, System.getProperty("rule", "REQUEST"), SHAPES);
-    } while (seed - first < maxSeeds
-        && System.nanoTime() < end
-        && (keepsGoing || !search.hasWrongAnswer()));
-    String report = "seeds " + first + " to " + (seed - 1) + ": " + search.report();
-    if (search.hasWrongAnswer() || search.hasStickingPlan() || search.hasTooManyExcesses()) {
+      System.out.printf(
+          "after seed %d: %d of %d requests differ%n",
+          seed - 1, search.excesses(), search.requests());
+    } while (seed - first < seeds && (keepsGoing || !search.hasWrongAnswer()));
+    long allowed = limit.applyAsLong(search.requests());
+    String report =
+        "seeds %d to %d, in which %d may cost too much: %s"
+            .formatted(first, seed - 1, allowed, search.report());
+    if (search.hasWrongAnswer() || search.hasStickingPlan() || search.excesses() > allowed) {
       throw new AssertionError(report);
     }
     System.out.println(report);
