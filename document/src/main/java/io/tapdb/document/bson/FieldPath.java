@@ -83,6 +83,11 @@ public final class FieldPath {
     return new FieldPath(text, parts, from + 1);
   }
 
+  /** The path of so many of its first parts. */
+  public FieldPath prefix(int size) {
+    return of(String.join(".", parts().subList(0, size)));
+  }
+
   public List<String> parts() {
     return Arrays.asList(parts).subList(from, parts.length);
   }

@@ -4,7 +4,6 @@ package io.tapdb.document.filter;
 import io.tapdb.document.WorkMeter;
 import io.tapdb.document.batch.Batch;
 import io.tapdb.document.batch.Selections;
-import io.tapdb.document.batch.ValueVector;
 import io.tapdb.document.bson.Doc;
 import io.tapdb.document.bson.DocWriter;
 import io.tapdb.document.bson.FieldCursor;
@@ -46,10 +45,7 @@ public final class PathFilter implements Filter {
     if (span != null && !batch.mayHave(path, span.low(), span.high())) {
       return Selections.none();
     }
-    ValueVector values = batch.values(path);
-    return values == null
-        ? Filter.super.matching(batch)
-        : Selections.marked(VectorTest.accepted(values, test, walk, batch.work()), !negated);
+    return Selections.marked(VectorTest.accepted(batch, path, test), !negated);
   }
 
   public FieldPath path() {

@@ -44,7 +44,11 @@ final class PathWalk {
   }
 
   private boolean document(Doc document, int part, ValueMatcher test, ArrayPosition position) {
-    Value value = meter.field(document, path.name(part));
+    return from(meter.field(document, path.name(part)), part, test, position);
+  }
+
+  /** The same from the value at a part of the path, which has led through no array before it. */
+  boolean from(Value value, int part, ValueMatcher test, ArrayPosition position) {
     if (part == last) {
       return atEnd(value, test, position);
     }
@@ -56,8 +60,7 @@ final class PathWalk {
         : test.accepts(Value.MISSING, position);
   }
 
-  /** The same for the value at the end of a path that has led through no array. */
-  boolean atEnd(Value value, ValueMatcher test, ArrayPosition position) {
+  private boolean atEnd(Value value, ValueMatcher test, ArrayPosition position) {
     if (value.isDocument()) {
       meter.pass(value.length());
     }
