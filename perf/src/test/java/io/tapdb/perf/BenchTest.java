@@ -129,6 +129,26 @@ class BenchTest {
 
   @Test
   @Tag("soak")
+  void firstRunsOfReportsAreComparedWithAnotherBuild() throws IOException {
+    assertThat(
+            run(
+                "reports",
+                "--trial",
+                "--launcher=../tapdb",
+                "--rows=histogram",
+                "--memory=1024",
+                "--scale=0.02",
+                "--pairs=1"))
+        .extracting(finding -> finding.getString("name"))
+        .containsExactly(
+            "new node: histogram",
+            "new node: geometric mean",
+            "warm node: histogram",
+            "warm node: geometric mean");
+  }
+
+  @Test
+  @Tag("soak")
   void timeSeriesAreLoadedWeighedAndQueried() throws IOException {
     assertThat(
             run(

@@ -8,6 +8,7 @@ import io.tapdb.harness.product.Product;
 import io.tapdb.perf.load.Report;
 import io.tapdb.perf.load.ReportOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,13 +41,18 @@ public final class ReportsBenchmark implements Callable<Integer> {
   @Option(names = "--memory", description = "megabytes of the member (default: 6144)")
   private int memory = 6144;
 
+  @Option(
+      names = "--launcher",
+      description = "another build's tapdb: compares only first runs, with those of that build")
+  private Path launcher;
+
   @Mixin private final Settings settings = new Settings();
   @Mixin private final ReportOptions options = new ReportOptions();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     Report report = options.report("reports");
-    if (!alone && MongoDb.installed().isEmpty()) {
+    if (launcher == null && !alone && MongoDb.installed().isEmpty()) {
       report.targets().inconclusive(Side.THEIRS, "a comparison", MongoDb.MISSING);
       return report.conclude();
     }
@@ -54,6 +60,12 @@ public final class ReportsBenchmark implements Callable<Integer> {
         Map.of("views", ReportData.views(settings), "orders", ReportData.orders(settings));
     List<DashboardQuery> queries = DashboardQuery.all();
     report.fact("memoryMegabytes", memory);
+    if (launcher != null) {
+      List<DashboardQuery> chosen =
+          queries.stream().filter(query -> wanted.matcher(query.name()).find()).toList();
+      new FirstRuns(tables, chosen, memory).compare(launcher, settings.steady().turns(), report);
+      return report.conclude();
+    }
     report.line(Lines.heading());
     List<Side> sides = new ArrayList<>(List.of(new Side(Side.OURS, Product.TAPDB, 1, memory)));
     if (!alone) {
