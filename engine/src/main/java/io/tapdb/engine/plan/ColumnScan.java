@@ -178,12 +178,11 @@ final class ColumnScan {
     int table = node.collection().recordTable();
     RangeReader next = new RangeReader(table, read);
     fields = next.fields();
-    if (!cache.wasScanned(table, fields)) {
+    if (!cache.grantsColumns(table, fields)) {
       use.refusal = Refusal.FIRST_SCAN;
       waitsUntil = stats.docsExamined + cache.rangeIds();
       return false;
     }
-    cache.noteScan(table, fields);
     reader = next;
     use.stages = sink == null ? List.of() : sink.stages();
     return true;

@@ -14,8 +14,11 @@ public interface ColumnCache {
   /** Notes that a long scan has read these fields. */
   void noteScan(int table, Set<String> fields);
 
-  /** Whether long scans have lately read each of these fields. */
-  boolean wasScanned(int table, Set<String> fields);
+  /**
+   * Whether a scan is to read these fields as columns: if a long scan has lately read the same
+   * ones, or if columns were granted for each.
+   */
+  boolean grantsColumns(int table, Set<String> fields);
 
   /**
    * A column, or null.

@@ -96,6 +96,25 @@ class ColumnScanTest {
   }
 
   @Test
+  void firstRunMakesNoColumnsOfFieldsThatOthersHaveRead() {
+    scan("[{$group: {_id: '$n'}}]");
+    scan("[{$group: {_id: '$s'}}]");
+
+    assertThat(columns(SUMS).get("reason").string()).contains("no long scan");
+    assertThat(engine.cache().statistics().get("columnsBuilt")).isZero();
+  }
+
+  @Test
+  void firstRunReadsTheColumnsThatOthersHaveMade() {
+    thirdRun(SUMS);
+
+    Doc columns = columns("[{$group: {_id: '$s'}}]");
+
+    assertThat(List.of(number(columns, "ranges"), number(columns, "docsNotInColumns")))
+        .containsExactly(16, 0);
+  }
+
+  @Test
   void onlyChangedRecordsAreReadUntilTheirRangeIsRebuilt() {
     thirdRun(SUMS);
     engine.update("{_id: {$in: [3, 4, 5, 700]}}", "{$inc: {n: 1}}", true, false);

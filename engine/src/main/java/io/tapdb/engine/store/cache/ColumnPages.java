@@ -15,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -32,18 +31,10 @@ import java.util.concurrent.atomic.LongAdder;
  * reader that needs the new ones gets its view after the flush.
  */
 final class ColumnPages implements ColumnCache {
-  private static final int MAX_SCANNED_FIELDS = 1024;
-
   private final Pages pages;
   private final int rangeIds;
   private final int bitmapBytes;
-
-  /**
-   * Hashes of table and name, the least recently scanned first; a collision only makes a column
-   * early.
-   */
-  private final Set<Long> scanned = new LinkedHashSet<>();
-
+  private final ScanHistory history = new ScanHistory();
   private final AtomicLong staleReads = new AtomicLong();
   private final LongAdder built = new LongAdder();
 
@@ -72,28 +63,14 @@ final class ColumnPages implements ColumnCache {
     return rangeIds;
   }
 
-  private static long hash(int table, String field) {
-    return (long) table << Integer.SIZE ^ field.hashCode();
-  }
-
   @Override
   public void noteScan(int table, Set<String> fields) {
-    synchronized (scanned) {
-      for (String field : fields) {
-        scanned.remove(hash(table, field));
-        scanned.add(hash(table, field));
-        if (scanned.size() > MAX_SCANNED_FIELDS) {
-          scanned.remove(scanned.iterator().next());
-        }
-      }
-    }
+    history.noteScan(table, fields);
   }
 
   @Override
-  public boolean wasScanned(int table, Set<String> fields) {
-    synchronized (scanned) {
-      return fields.stream().allMatch(field -> scanned.contains(hash(table, field)));
-    }
+  public boolean grantsColumns(int table, Set<String> fields) {
+    return history.grantsColumns(table, fields);
   }
 
   @Override
