@@ -169,6 +169,40 @@ class PackagesTest {
         .contains("\nStartLimitIntervalSec=600\nStartLimitBurst=10\n");
   }
 
+  /** The text of a compressed file in the Debian package. */
+  private static String unzipped(Packages packages, String file) throws Exception {
+    String script = "set -o pipefail; dpkg-deb --fsys-tarfile \"$0\" | tar -xO \"./$1\" | gunzip";
+    return Run.of(new ProcessBuilder("bash", "-c", script, packages.file(".deb").toString(), file))
+        .succeeded();
+  }
+
+  @Test
+  void theManualPageListsWhatTheHelpLists(Packages packages) throws Exception {
+    String help = Run.of(new ProcessBuilder(packages.unpacked() + "/bin/tapdb", "-h")).succeeded();
+    String page = unzipped(packages, "usr/share/man/man1/tapdb.1.gz").replace("\\-", "-");
+
+    assertThat(help.lines().filter(line -> line.startsWith("  ")))
+        .map(line -> ".TP\n.B " + line.strip().replaceFirst(" +", "\n") + "\n")
+        .hasSizeGreaterThan(10)
+        .allSatisfy(entry -> assertThat(page).contains(entry));
+    assertThat(Pattern.compile("TAPDB_\\w+").matcher(help).results().map(MatchResult::group))
+        .isNotEmpty()
+        .allSatisfy(variable -> assertThat(page).contains(variable));
+    assertThat(page).contains("\n.TH TAPDB 1 20").doesNotContainPattern("@\\w+@");
+  }
+
+  @Test
+  void theDebianChangelogIsOfThisVersion(Packages packages) throws Exception {
+    String version = Files.readString(packages.unpacked().resolve("version")).strip();
+    String changelog = unzipped(packages, "usr/share/doc/tapdb/changelog.gz");
+
+    assertThat(changelog)
+        .startsWith("tapdb (" + version + ") stable; urgency=medium\n\n  * ")
+        .containsPattern("\n\n -- .+ <.+>  \\w{3}, \\d\\d \\w{3} \\d{4} [\\d:]{8} \\+0000\n$")
+        .doesNotContain("**", "](");
+    assertThat(changelog.lines()).allMatch(line -> line.length() <= 80);
+  }
+
   @Test
   void theDebianPackageKeepsDataAndConfiguration(Packages packages, @TempDir Path copy)
       throws Exception {
