@@ -43,7 +43,7 @@ fetch_system() {
 lay_out() (
   # shellcheck disable=SC2034 # for jars.sh
   local tree=$1 build=$root/target/dist/current system=linux-aarch64 moment=2000-01-01T00:00:00Z
-  # shellcheck source=dist/src/main/jvm/run.sh
+  # shellcheck source=/dev/null # its variables are not those of the test
   source "$root/dist/src/main/jvm/run.sh"
   # shellcheck source=dist/src/main/package/jars.sh
   source "$root/dist/src/main/package/jars.sh"

@@ -55,7 +55,8 @@ class ReproducibleTest {
   @Test
   void anotherDirectoryTimeAndUmaskGiveTheSameBytes(Packages packages) throws Exception {
     ProcessBuilder making =
-        new ProcessBuilder("bash", "-c", ELSEWHERE, "-", "" + Build.PROJECT, "" + Build.directory());
+        new ProcessBuilder(
+            "bash", "-c", ELSEWHERE, "-", "" + Build.PROJECT, "" + Build.directory());
     making.environment().put("JAVA_HOME", System.getProperty("java.home"));
 
     Run.of(making.directory(directory.toFile())).succeeded();
