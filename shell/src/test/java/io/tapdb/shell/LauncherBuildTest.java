@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * How the launcher builds, or uses a build that exists: in a small checkout, with small programs as
@@ -55,6 +57,7 @@ class LauncherBuildTest {
   private static final String MAVEN =
       """
       #!/bin/bash
+      [[ $* != *--version ]] || exec echo 'Apache Maven 3.10.0 (1a2b)'
       for each; do [[ $each == -Ddist.dir=* ]] && directory=${each#*=}; done
       echo "$*" >>"$0.calls"
       echo '[INFO] Building TapDB dist 1.0 [1/1]'
@@ -109,6 +112,7 @@ class LauncherBuildTest {
     program(java.resolve("bin/javac"), "#!/bin/bash\n");
     Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
     program(path.resolve("mvn"), MAVEN);
+    program(path.resolve("unzip"), "#!/bin/bash\n");
   }
 
   private static void program(Path file, String script) throws IOException {
@@ -210,6 +214,34 @@ class LauncherBuildTest {
     Files.delete(path.resolve("mvn"));
 
     assertThat(run()).isEqualTo(new Run(0, first.out(), ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.9.12, mvnw", "3.10.0, mvn", "4.0.0-rc-5, mvn"})
+  void theWrapperBuildsOnlyInPlaceOfAnOldMaven(String version, String used) throws Exception {
+    program(path.resolve("mvn"), MAVEN.replace("3.10.0", version));
+    program(root.resolve("mvnw"), MAVEN);
+
+    assertThat(run().err()).contains("built in");
+    assertThat(Stream.of(path.resolve("mvn.calls"), root.resolve("mvnw.calls")))
+        .filteredOn(Files::exists)
+        .map(calls -> calls.getFileName().toString())
+        .containsExactly(used + ".calls");
+  }
+
+  @Test
+  void aWrapperThatGetsNoMavenLeavesTheLastBuild() throws Exception {
+    Run first = run();
+    program(path.resolve("mvn"), MAVEN.replace("3.10.0", "3.8.7"));
+    program(root.resolve("mvnw"), "#!/bin/bash\necho 'Failed to' >&2; echo fetch >&2; exit 1\n");
+    changeSources();
+
+    Run second = run();
+
+    assertThat(second.out()).isEqualTo(first.out());
+    assertThat(second.err())
+        .contains("runs the last build", "MVNW_REPOURL", "Failed to fetch")
+        .hasLineCount(1);
   }
 
   @Test

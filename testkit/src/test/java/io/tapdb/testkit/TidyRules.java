@@ -40,7 +40,7 @@ final class TidyRules {
           "LICENSE");
 
   private static final Set<String> OTHER_ROOT_FILES =
-      Set.of("docs", "examples", "tapdb", "pom.xml", "target");
+      Set.of("docs", "examples", "tapdb", "mvnw", "pom.xml", "target");
 
   /** Marks of unfinished work. */
   static final List<String> UNFINISHED =
