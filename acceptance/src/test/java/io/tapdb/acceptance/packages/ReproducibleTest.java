@@ -29,14 +29,14 @@ class ReproducibleTest {
       """
       set -euo pipefail
       umask 077
-      mkdir 'other sources' out
-      chmod g+s out
+      mkdir 'other sources' 'other out'
+      chmod g+s 'other out'
       tar -C "$1" --exclude=target --exclude=.git -cf - . |
         tar -C 'other sources' --touch --no-same-permissions -xf -
       cp -RH "$2" build
       export TAPDB_LIBRARY_DIRECTORY=$1/embedded/target TZ=Asia/Tokyo LC_ALL=C
       export TAPDB_JAVA_OPTS=-Xmx99m JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=7
-      'other sources/dist/src/main/package/make' "$PWD/build" --dir out
+      'other sources/dist/src/main/package/make' "$PWD/build" --dir 'other out'
       """;
 
   @TempDir private Path directory;
@@ -61,7 +61,7 @@ class ReproducibleTest {
 
     Run.of(making.directory(directory.toFile())).succeeded();
 
-    assertThat(directory.resolve("out/SHA256SUMS"))
+    assertThat(directory.resolve("other out/SHA256SUMS"))
         .hasContent(Files.readString(packages.file("SHA256SUMS")));
   }
 
