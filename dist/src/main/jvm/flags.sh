@@ -121,13 +121,18 @@ has_huge_pages() {
   [[ -r $huge_pages && $(<"$huge_pages") != *'[never]'* ]]
 }
 
+# Some runtimes, such as Debian's, have that module without the program javac.
+has_compiler_module() {
+  [[ -x $java_home/bin/javac ]] || [[ -r $java_home/release && $(<"$java_home/release") == *jdk.compiler* ]]
+}
+
 # Sets flags for a process with the stores of a node, but for its collector and its sizes.
 store_flags() {
   local line
   common_flags
   while read -r line; do
-    # a runtime without javac lacks that module, and would warn
-    [[ $line == *=jdk.compiler/* && -n ${java_home:-} && ! -x $java_home/bin/javac ]] && continue
+    # a runtime that lacks the module would warn
+    [[ $line == *=jdk.compiler/* && -n ${java_home:-} ]] && ! has_compiler_module && continue
     [[ $line == --* ]] && flags+=("$line")
   done <"$jvm_directory/modules.flags"
   # Netty would record the stack trace of every hundredth buffer to find leaks

@@ -150,10 +150,13 @@ class LauncherFlagsTest {
   }
 
   @Test
-  void aRuntimeWithoutCompilerIsNotAskedForItsModule() throws Exception {
+  void onlyARuntimeWithTheCompilerIsAskedForItsModule(@TempDir Path runtime) throws Exception {
     String compiler = "--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED";
     assertThat(flags("java_version=25; ")).contains(compiler);
     assertThat(flags("java_version=25; java_home=$root; ")).doesNotContain(compiler);
+
+    Files.writeString(runtime.resolve("release"), "MODULES=\"java.base jdk.compiler\"\n");
+    assertThat(flags("java_version=25; java_home='" + runtime + "'; ")).contains(compiler);
   }
 
   @ParameterizedTest
