@@ -426,7 +426,9 @@ class EveryCommandTest {
 
     assertThat(shell.run("tapdb restore --dir sauvegardé --drill"))
         .contains("The drill has passed");
-    assertThat(shell.run("cat node.log*")).doesNotContain("\"s\":\"E\"", "\"s\":\"F\"");
+    assertThat(shell.run("cat node.log*"))
+        .containsPattern("\"s\": *\"I\"")
+        .doesNotContainPattern("\"s\": *\"[EF]\"");
     assertThat(shell.run("tapdb inspect données --verify")).contains("shop.städte");
     assertThat(shell.run("tapdb inspect restauré --documents shop.städte")).contains("Zürich");
     assertThat(shell.run("echo νέο | tapdb user reset --dbpath données søren; ls données"))
