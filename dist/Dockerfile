@@ -24,7 +24,7 @@ RUN archive="tapdb-$VERSION-linux-$(uname -m).tar.gz" \
  && mkdir unpacked \
  && tar -xzf "$archive" -C unpacked
 
-FROM debian:12-slim
+FROM debian:13-slim
 COPY --from=package /context/unpacked/ /opt/
 RUN useradd --system --user-group --uid 999 --home-dir /data --no-create-home --shell /usr/sbin/nologin tapdb \
  && install -d -o tapdb -g tapdb -m 700 /data \
