@@ -183,6 +183,7 @@ nav:
       - docs/contribute/simulator.md
       - docs/contribute/process-tests.md
       - docs/contribute/testing-the-chart.md
+      - docs/contribute/platform-tests.md
       - docs/contribute/releasing.md
       - SECURITY.md
       - Decisions: docs/adr/
