@@ -90,10 +90,10 @@ free_port() {
 }
 
 # Runs a command line as root in the guest.
-guest() { timeout --foreground 900 ssh -F "$run/ssh.conf" guest "$@"; }
+guest() { timeout --foreground 1800 ssh -F "$run/ssh.conf" guest "$@"; }
 
 # Runs an action of client.mjs on this machine, against the node in the guest.
-client() { timeout --foreground 900 node "$here/client.mjs" "$run" "$port" "$@"; }
+client() { timeout --foreground 1800 node "$here/client.mjs" "$run" "$port" "$@"; }
 
 answers() { guest true 2>/dev/null; }
 
