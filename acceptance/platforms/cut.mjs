@@ -38,10 +38,10 @@ function beginsSegment(data) {
  */
 const MOMENTS = {
   'write': {during: hasDocument, sync: /^oplog-committer syncs .*\.log$/m},
-  'flush': {during: endsTable, sync: /^flusher syncs .*flush-\d+\.sst$/m, flushes: true},
-  'flush-end': {after: endsTable, sync: /^flusher syncs .*MANIFEST-\d+$/m, flushes: true},
-  'segment': {during: beginsSegment, sync: /^oplog-committer syncs .*\.log$/m, large: true, flushes: true},
-  'next-segment': {after: beginsSegment, sync: / syncs .*\.log\.new$/m, large: true, flushes: true},
+  'flush': {during: endsTable, sync: /^flusher syncs .*flush-\d+\.sst$/m},
+  'flush-end': {after: endsTable, sync: /^flusher syncs .*MANIFEST-\d+$/m},
+  'segment': {during: beginsSegment, sync: /^oplog-committer syncs .*\.log$/m, large: true},
+  'next-segment': {after: beginsSegment, sync: / syncs .*\.log\.new$/m, large: true},
 };
 
 const guest = async (command) => (await promisify(execFile)('ssh', ['-F', `${directory}/ssh.conf`, 'guest', command])).stdout;
@@ -106,7 +106,6 @@ if (name === 'never') {
 
 const moment = MOMENTS[name];
 assert(moment, `there is no moment ${name}`);
-await admin.command({setParameter: 1, syncdelay: moment.flushes ? 1 : 9000});
 const goesOn = cutAt(moment);
 await Promise.all([
   ledger.writeSmall({w: 'majority'}, goesOn),
