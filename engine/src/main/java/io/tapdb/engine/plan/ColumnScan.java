@@ -18,6 +18,7 @@ import io.tapdb.engine.store.Snapshot;
 import io.tapdb.engine.store.SnapshotColumns;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -53,7 +54,7 @@ final class ColumnScan {
   private RangeReader reader;
 
   private ColumnCache cache;
-  private Set<String> fields;
+  private int shape;
   private int failures;
 
   /** The scan asks again at this record id, and when it has examined so many documents. */
@@ -138,7 +139,7 @@ final class ColumnScan {
 
   private boolean decide(long recordId) {
     if (use.refusal == Refusal.FIRST_SCAN) {
-      cache.noteScan(node.collection().recordTable(), fields);
+      cache.noteScan(node.collection().recordTable(), shape);
       return refuse(Refusal.FIRST_SCAN);
     } else if (!context.usesColumns()) {
       return refuse(Refusal.OFF);
@@ -177,14 +178,16 @@ final class ColumnScan {
     }
     int table = node.collection().recordTable();
     RangeReader next = new RangeReader(table, read);
-    fields = next.fields();
-    if (!cache.grantsColumns(table, fields)) {
+    List<String> stages = sink == null ? List.of() : sink.stages();
+    String tests = filter == null ? "" : Filters.shape(filter);
+    shape = Objects.hash(List.copyOf(next.fields()), tests, stages);
+    if (!cache.grantsColumns(table, shape, next.fields())) {
       use.refusal = Refusal.FIRST_SCAN;
       waitsUntil = stats.docsExamined + cache.rangeIds();
       return false;
     }
     reader = next;
-    use.stages = sink == null ? List.of() : sink.stages();
+    use.stages = stages;
     return true;
   }
 

@@ -15,7 +15,7 @@ final class ColumnUse {
     FILTER("the filter needs whole documents, chance or JavaScript"),
     ALL_ROWS("there is no filter, and the next stage needs all rows as documents"),
     FIELDS("the query reads too many fields"),
-    FIRST_SCAN("no long scan has read the same fields lately"),
+    FIRST_SCAN("no long scan of the same shape has run lately"),
     SPARSE("most record ids of the collection are unused"),
     FAILED("several ranges in a row had to be read as documents, for their size or an error");
 

@@ -11,14 +11,15 @@ public interface ColumnCache {
   /** The number of record ids in a range; the first range begins at 0. */
   int rangeIds();
 
-  /** Notes that a long scan has read these fields. */
-  void noteScan(int table, Set<String> fields);
-
   /**
-   * Whether a scan is to read these fields as columns: if a long scan has lately read the same
-   * ones, or if columns were granted for each.
+   * Notes that a long scan has read documents.
+   *
+   * @param shape a hash of its fields, filter and stages, without their constants
    */
-  boolean grantsColumns(int table, Set<String> fields);
+  void noteScan(int table, int shape);
+
+  /** Whether a scan gets columns: if it is a repetition, or if each of its fields has got them. */
+  boolean grantsColumns(int table, int shape, Set<String> fields);
 
   /**
    * A column, or null.

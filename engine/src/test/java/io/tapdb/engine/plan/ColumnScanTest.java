@@ -99,9 +99,17 @@ class ColumnScanTest {
   void firstRunMakesNoColumnsOfFieldsThatOthersHaveRead() {
     scan("[{$group: {_id: '$n'}}]");
     scan("[{$group: {_id: '$s'}}]");
+    scan("[{$group: {_id: '$s', top: {$max: '$n'}}}]");
 
     assertThat(columns(SUMS).get("reason").string()).contains("no long scan");
     assertThat(engine.cache().statistics().get("columnsBuilt")).isZero();
+  }
+
+  @Test
+  void runWithOtherConstantsIsARepetition() {
+    scan(SUMS);
+
+    assertThat(number(columns(SUMS.replace("500", "900")), "rangesBuilt")).isEqualTo(16);
   }
 
   @Test

@@ -64,13 +64,13 @@ final class ColumnPages implements ColumnCache {
   }
 
   @Override
-  public void noteScan(int table, Set<String> fields) {
-    history.noteScan(table, fields);
+  public void noteScan(int table, int shape) {
+    history.noteScan(table, shape);
   }
 
   @Override
-  public boolean grantsColumns(int table, Set<String> fields) {
-    return history.grantsColumns(table, fields);
+  public boolean grantsColumns(int table, int shape, Set<String> fields) {
+    return history.grantsColumns(table, shape, fields);
   }
 
   @Override

@@ -7,38 +7,34 @@ import java.util.Set;
 
 /**
  * Tells repeated scans from first ones. Making columns costs more than reading documents, so a scan
- * pays for that only if its own set of fields has been read before. Thread-safe.
+ * pays for that only if one of its shape has run before. Thread-safe.
  */
 final class ScanHistory {
   private static final int MAX_ENTRIES = 2048;
 
   /**
-   * The fields of one scan, or one field that is read as a column.
+   * The shape of one scan, or one field that is read as a column.
    *
-   * @param hash of the names; a collision only makes a column early
+   * @param hash of the shape or the name; a collision only makes a column early
    */
   private record Entry(int table, boolean isColumn, int hash) {}
 
   /** The least recently used first. */
   private final SequencedSet<Entry> entries = new LinkedHashSet<>();
 
-  synchronized void noteScan(int table, Set<String> fields) {
-    note(scan(table, fields));
+  synchronized void noteScan(int table, int shape) {
+    note(new Entry(table, false, shape));
   }
 
   /** If it says yes, it remembers that the fields have columns. */
-  synchronized boolean grantsColumns(int table, Set<String> fields) {
+  synchronized boolean grantsColumns(int table, int shape, Set<String> fields) {
     boolean grants =
-        entries.contains(scan(table, fields))
+        entries.contains(new Entry(table, false, shape))
             || fields.stream().allMatch(field -> entries.contains(column(table, field)));
     if (grants) {
       fields.forEach(field -> note(column(table, field)));
     }
     return grants;
-  }
-
-  private static Entry scan(int table, Set<String> fields) {
-    return new Entry(table, false, fields.stream().sorted().toList().hashCode());
   }
 
   private static Entry column(int table, String field) {
