@@ -122,6 +122,12 @@
         <errorprone.more.fixtures>${errorprone.modules}</errorprone.more.fixtures>
       </properties>
       <dependencies>
+        <!-- for ErrorProne to compile the test kit -->
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- for ErrorProne to compile the driver's tests -->
         <dependency>
           <groupId>com.github.siom79.japicmp</groupId>
