@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Usage: bash container.sh HOST_NAME [SOURCE TARGET ro|rw]... -- COMMAND...
+# Usage: bash container.sh HOST_NAME GIBIBYTES [SOURCE TARGET ro|rw]... -- COMMAND...
 #
 # Runs a command in a read-only root that has this system's /usr and the given mounts. Needs root, and new namespaces
-# for mounts, processes and the host name.
+# for mounts, processes and the host name. The command reads its memory limit where a container does, but from a plain
+# file, so the control groups of this machine stay as they are.
 set -euo pipefail
 umask 022
 
@@ -13,7 +14,8 @@ mkdir -p $top
 mount -t tmpfs -o mode=755 none $top
 mkdir $top/{dev,etc,proc,sys}
 echo "$1" >/proc/sys/kernel/hostname
-shift
+readonly limit=$(($2 << 30))
+shift 2
 
 attach() {
   mkdir -p "$top${2%/*}"
@@ -24,6 +26,8 @@ attach() {
 for directory in /usr /bin /sbin /lib*; do attach "$directory" "$directory" ro; done
 mount --rbind /dev $top/dev
 mount --rbind /sys $top/sys
+mount -t tmpfs -o mode=755 none $top/sys/fs/cgroup
+echo $limit >$top/sys/fs/cgroup/memory.max
 mount -t proc proc $top/proc
 echo 'hosts: files' >$top/etc/nsswitch.conf
 while [[ $1 != -- ]]; do

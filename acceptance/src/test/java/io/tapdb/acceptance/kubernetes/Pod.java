@@ -4,7 +4,6 @@ package io.tapdb.acceptance.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tapdb.acceptance.machines.ControlGroup;
 import io.tapdb.acceptance.packages.Packages.Run;
 import io.tapdb.testkit.Delays;
 import io.tapdb.testkit.Eventually;
@@ -36,13 +35,11 @@ final class Pod {
   final Instant started = Instant.now();
   private final Site site;
   private final Manifest container;
-  private final ControlGroup group;
   private final Path log;
   private final Process process;
 
   /** Runs one of the template's containers. */
-  Pod(Site site, String host, Manifest template, Manifest container)
-      throws IOException, InterruptedException {
+  Pod(Site site, String host, Manifest template, Manifest container) throws IOException {
     this.site = site;
     this.host = host;
     this.template = template;
@@ -50,12 +47,11 @@ final class Pod {
     address = site.network().allocate(host);
     this.container = container;
     log = site.logs().resolve(name + "-" + address + ".log");
-    List<String> command = command();
-    String gibibytes = container.text("resources/limits/memory").replace("Gi", "");
-    group = ControlGroup.of(Integer.parseInt(gibibytes) * 1024);
-    command.addAll(0, group.prefix());
     process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        new ProcessBuilder(command())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
     process.getOutputStream().close();
   }
 
@@ -63,7 +59,8 @@ final class Pod {
     Manifest user = template.at("spec/securityContext");
     List<String> all =
         site.network().command(address, "unshare", "--mount", "--uts", "--pid", "--fork");
-    all.addAll(List.of("bash", CONTAINER.toString(), name));
+    String gibibytes = container.text("resources/limits/memory").replace("Gi", "");
+    all.addAll(List.of("bash", CONTAINER.toString(), name, gibibytes));
     all.addAll(List.of(site.image().toString(), "/opt/tapdb", "ro"));
     all.addAll(List.of(site.network().hostsFile(address).toString(), "/etc/hosts", "ro"));
     for (Manifest mount : container.at("volumeMounts").items()) {
@@ -103,10 +100,6 @@ final class Pod {
     }
     Manifest key = from.at(from.has("secretKeyRef") ? "secretKeyRef" : "configMapKeyRef");
     return key.has("optional") ? site.volumes().find(key) : Optional.of(site.volumes().get(key));
-  }
-
-  boolean hasMemoryLimit() {
-    return !group.prefix().isEmpty();
   }
 
   int port(String named) {
@@ -163,10 +156,5 @@ final class Pod {
           process.children().forEach(ProcessHandle::destroyForcibly);
           return !process.isAlive();
         });
-  }
-
-  void remove() throws IOException {
-    kill();
-    group.close();
   }
 }

@@ -45,10 +45,8 @@ class PodsTest {
     install("settleSeconds=0");
     startWrites(Duration.ZERO);
     Pod first = release.members.getFirst();
-    if (first.hasMemoryLimit()) {
-      assertThat(client.admin(first, "{serverStatus: 1}").number("memory/resident/limitBytes"))
-          .isEqualTo((1024 * 80 / 100) << 20);
-    }
+    assertThat(client.admin(first, "{serverStatus: 1}").number("memory/resident/limitBytes"))
+        .isEqualTo((1024 * 80 / 100) << 20);
 
     update("podAnnotations.release=next", Duration.ZERO);
     loseTheVolumeOfThePrimary();

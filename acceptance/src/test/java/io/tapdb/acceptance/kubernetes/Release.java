@@ -170,9 +170,6 @@ final class Release implements AutoCloseable {
   public void close() throws IOException {
     try (network) {
       started.forEach(Pod::kill);
-      for (Pod each : started) {
-        each.remove();
-      }
     }
   }
 }

@@ -54,8 +54,7 @@ class ResidentMemoryTest {
     int percent = Integer.getInteger("data.percent", Soak.scale(100, 10));
     // of a kilobyte each
     int documents = megabytes * 1024 / 10 * percent;
-    try (ControlGroup group = ControlGroup.of(megabytes);
-        ChildProcess node = start(megabytes, group);
+    try (ChildProcess node = start(megabytes);
         MongoClient client = MongoClients.create("mongodb://127.0.0.1:" + node.port());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       var sampling =
@@ -80,9 +79,8 @@ class ResidentMemoryTest {
     }
   }
 
-  private ChildProcess start(int megabytes, ControlGroup group) throws IOException {
-    List<String> command = new ArrayList<>(group.prefix());
-    command.addAll(NodeUnderTest.command("", "start"));
+  private ChildProcess start(int megabytes) throws IOException {
+    List<String> command = NodeUnderTest.command("", "start");
     command.addAll(List.of("--dbpath", directory.resolve("data").toString(), "--port", "0"));
     command.addAll(List.of("--oplogSize", "990", "--memoryMB", Integer.toString(megabytes)));
     return ChildProcess.start(command, Map.of(), "Waiting for connections");
