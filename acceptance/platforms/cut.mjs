@@ -32,6 +32,9 @@ function beginsSegment(data) {
   return at >= 0 && at % PAGE === 0 && data.subarray(at + 512, at + 528).every((byte) => byte === 0);
 }
 
+/** Whether a write has the name of a segment that is being prepared, as the file system's journal does. */
+const namesNewSegment = (data) => /\d{16}\.log\.new/.test(data.toString('latin1'));
+
 /**
  * The power is cut in a flush of the disk's cache, while a thread of the node waits as `sync` says. That is in a flush
  * whose cache has a write that passes `during`, or soon after one that passes `after`.
@@ -41,7 +44,7 @@ const MOMENTS = {
   'flush': {during: endsTable, sync: /^flusher syncs .*flush-\d+\.sst$/m},
   'flush-end': {after: endsTable, sync: /^flusher syncs .*MANIFEST-\d+$/m},
   'segment': {during: beginsSegment, sync: /^oplog-committer syncs .*\.log$/m, large: true},
-  'next-segment': {after: beginsSegment, sync: / syncs .*\.log\.new$/m, large: true},
+  'next-segment': {after: namesNewSegment, sync: / syncs .*\d\.log\.new$/m, large: true},
 };
 
 const guest = async (command) => (await promisify(execFile)('ssh', ['-F', `${directory}/ssh.conf`, 'guest', command])).stdout;
