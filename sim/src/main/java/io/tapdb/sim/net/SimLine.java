@@ -49,7 +49,7 @@ final class SimLine {
 
   /** What an urgent message waits. */
   long queueMicros() {
-    if (waiting.isEmpty()) {
+    if (bytesPerSecond == 0 || waiting.isEmpty()) {
       return 0;
     }
     long bytes = waiting.stream().mapToLong(Transfer::bytes).sum() - crossedOfFirst;
