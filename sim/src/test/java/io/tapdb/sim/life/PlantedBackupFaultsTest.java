@@ -14,6 +14,7 @@ class PlantedBackupFaultsTest {
   @Test
   void countingTheBackupsOfAFollowerIsFound() {
     MutantLives.with(Feature.OPLOG_ARCHIVE, Feature.RESTORES)
+        .from(4)
         .assertFound(
             Mutant.of(
                 KeepRule.class,

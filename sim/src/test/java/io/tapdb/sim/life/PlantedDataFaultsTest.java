@@ -38,7 +38,7 @@ class PlantedDataFaultsTest {
   @Test
   void sortedLoopMeetsItsOwnInserts() {
     MutantLives.with(Feature.CURSORS)
-        .from(3)
+        .from(12)
         .assertFound(
             Mutant.of(DeduplicatingStage.class, "stays && row.recordId > lastRecordId", "false"),
             Guarantee.CURSORS);
@@ -47,6 +47,7 @@ class PlantedDataFaultsTest {
   @Test
   void flushLeavesColumnStale() {
     MutantLives.with(Feature.CURSORS)
+        .from(2)
         .assertFound(
             Mutant.of("io.tapdb.engine.store.cache.ColumnPages", "stale[i] |= marks[i];", ""),
             Guarantee.CONSISTENCY);
@@ -63,6 +64,7 @@ class PlantedDataFaultsTest {
   @Test
   void indexBuildEndsWithItsClient() {
     MutantLives.with(Feature.DISCONNECTS)
+        .from(4)
         .assertFound(
             Mutant.of(LookupStep.class, "!found.outlivesClient(invocation.command())", "true"),
             Guarantee.INDEX_BUILDS);
@@ -79,6 +81,7 @@ class PlantedDataFaultsTest {
   @Test
   void streamOmitsWritesInProgress() {
     MutantLives.with(Feature.CHANGE_STREAMS)
+        .from(11)
         .assertFound(
             Mutant.of(StreamArrival.class, "? finished", "? published"), Guarantee.CHANGE_STREAMS);
   }

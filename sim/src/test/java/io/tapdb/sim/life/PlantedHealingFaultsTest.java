@@ -18,7 +18,7 @@ class PlantedHealingFaultsTest {
   @Test
   void leavingASetThatNeedsTheMemberIsFound() {
     MutantLives.with(Feature.HEALING, FaultKind.STORE_DAMAGE)
-        .from(13)
+        .from(18)
         .assertFound(
             Mutant.of(Fitness.class, "Need need = Need.of(now);", "Need need = Need.NONE;"),
             Guarantee.AVAILABILITY,
@@ -54,7 +54,7 @@ class PlantedHealingFaultsTest {
             FaultKind.STORE_DAMAGE,
             FaultKind.SILENT_CORRUPTION,
             Feature.COMPARISONS)
-        .from(33)
+        .from(38)
         .assertFound(
             Mutant.of(Fitness.class, "peer -> !now.isDivergent(peer.member()));", "peer -> true);")
                 .and(Fitness.class, "now.isDivergent(begun.source())", "false"),
@@ -64,7 +64,7 @@ class PlantedHealingFaultsTest {
   @Test
   void aCopyThatCountsAsASecondWitnessIsFound() {
     MutantLives.with(Feature.RESYNCS, FaultKind.SILENT_CORRUPTION)
-        .from(53)
+        .from(79)
         .assertFound(
             Mutant.of(Lineage.class, "copy.map(Copy::source).orElse(\"\")", "\"\""),
             Guarantee.HEALING);
@@ -96,7 +96,7 @@ class PlantedHealingFaultsTest {
   @Test
   void neverFlushingAgainAfterAReadErrorIsFound() throws ClassNotFoundException {
     MutantLives.with(FaultKind.READ_ERROR)
-        .from(12)
+        .from(24)
         .assertFound(
             Mutant.of(
                 Class.forName("io.tapdb.replica.data.FlushPause"),

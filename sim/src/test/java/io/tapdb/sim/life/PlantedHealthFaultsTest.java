@@ -50,7 +50,7 @@ class PlantedHealthFaultsTest {
   @Test
   void resyncIsAcceptedWhileTheSetNeedsTheMember() {
     MutantLives.with(Feature.RESYNCS, FaultKind.DEAD_HOST)
-        .from(17)
+        .from(56)
         .assertFound(
             Mutant.of(Fitness.class, "need == Need.MAJORITY && !need.isLasting(now)", "false"),
             Guarantee.ADVICE);

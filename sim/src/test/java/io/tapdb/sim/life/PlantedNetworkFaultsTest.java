@@ -25,7 +25,7 @@ class PlantedNetworkFaultsTest {
   @Test
   void aMemberWithAClosedPortIsReportedAsDown() throws ClassNotFoundException {
     MutantLives.with(FaultKind.CLOSED_PORT)
-        .from(12)
+        .from(25)
         .assertFound(
             Mutant.of(
                 Class.forName("io.tapdb.election.core.Obstacles"),

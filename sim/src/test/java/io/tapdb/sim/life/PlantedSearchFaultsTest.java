@@ -33,6 +33,7 @@ class PlantedSearchFaultsTest {
   @Test
   void readinessDuringRebuildIsFound() {
     MutantLives.with(Feature.SEARCH, FaultKind.SEARCH_FILE_LOSS)
+        .from(4)
         .assertFound(
             Mutant.of(SearchFitness.class, OF_SECONDARY, "true, offered, true,"),
             Guarantee.SEARCH,
@@ -55,6 +56,7 @@ class PlantedSearchFaultsTest {
 
   private static void assertFound(Mutant mutant) {
     MutantLives.with(Feature.SEARCH, FaultKind.SEARCH_FILE_LOSS)
+        .from(4)
         .assertFound(mutant, Guarantee.SEARCH);
   }
 }

@@ -22,7 +22,9 @@ class PlantedUnforeseenFaultsTest {
             Mutant.of(Links.class, " && toClose.get(id).isFor(definition)", ""),
             Guarantee.MIRRORS,
             Guarantee.STANDBY,
-            Guarantee.HEALTH);
+            Guarantee.HEALTH,
+            // its workload reads a mirror too
+            Guarantee.UNDO);
   }
 
   @Test
