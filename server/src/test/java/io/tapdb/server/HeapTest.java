@@ -102,8 +102,8 @@ class HeapTest {
         .contains("allowDiskUse");
     client.fails(
         NO_DISK_USE,
-        "{aggregate: 'c', pipeline: [{$group: {_id: '$n', p: {$first: '$pad'}, q: {$last: '$pad'}}}],"
-            + " cursor: {}, allowDiskUse: false}");
+        "{aggregate: 'c', pipeline: [{$group: {_id: '$n', p: {$first: '$pad'},"
+            + " q: {$last: '$pad'}}}], cursor: {}, allowDiskUse: false}");
     client.fails(
         EXCEEDED_MEMORY_LIMIT,
         "{aggregate: 'c', pipeline: [{$group: {_id: null, p: {$push: '$pad'}}}], cursor: {}}");
