@@ -59,8 +59,9 @@ class ReproducibleTest {
             "bash", "-c", ELSEWHERE, "-", "" + Build.PROJECT, "" + Build.directory());
     making.environment().put("JAVA_HOME", System.getProperty("java.home"));
 
-    Run.of(making.directory(directory.toFile())).succeeded();
+    String output = Run.of(making.directory(directory.toFile())).succeeded();
 
+    assertThat(output).doesNotContain("may not be reproducible");
     assertThat(directory.resolve("other out/SHA256SUMS"))
         .hasContent(Files.readString(packages.file("SHA256SUMS")));
   }
