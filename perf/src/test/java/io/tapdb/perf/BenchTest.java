@@ -119,7 +119,8 @@ class BenchTest {
                 "reports",
                 "--alone",
                 "--memory=1024",
-                "--scale=0.02",
+                // one report needs page views of the third day
+                "--scale=0.08",
                 "--warm-up=0",
                 "--pairs=1",
                 "--seconds=0.05"))
