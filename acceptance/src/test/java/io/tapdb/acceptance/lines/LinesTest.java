@@ -94,6 +94,11 @@ class LinesTest {
   }
 
   @Test
+  void aReplyThatALinkHasGivenUpLeavesTheLine() throws IOException {
+    assertCrossedOnce(over(NARROW).linkBegunAgain(LARGE_DOCUMENT));
+  }
+
+  @Test
   void aSecondaryReceivesFarFewerBytesThanTheDocumentsHave() throws IOException {
     Crossing crossing = over(Line.PERFECT).replication(Payload.orders(10_000), new Document());
     assertThat(crossing.hasEnded()).isTrue();

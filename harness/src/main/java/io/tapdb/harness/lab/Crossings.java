@@ -104,20 +104,38 @@ public final class Crossings {
 
   /** Inserts into a collection of TapDB, until its mirror in another set has all. */
   public Crossing link(Payload payload) throws IOException {
+    Stopwatch watch = formMirror();
+    return watch.until(payload.insertInto(data(NEAR)), longest, () -> hasAll(payload));
+  }
+
+  /** The same, but the mirror is dropped and created again once the data have begun to flow. */
+  public Crossing linkBegunAgain(Payload payload) throws IOException {
+    Stopwatch watch = formMirror();
+    long needed = payload.insertInto(data(NEAR));
+    nodes.await(FAR, "to begin", watch::hasFlowed);
+    data(FAR).drop();
+    createMirror();
+    return watch.until(needed, longest, () -> hasAll(payload));
+  }
+
+  private Stopwatch formMirror() throws IOException {
     nodes.start(NEAR, SET);
     nodes.startLinked(FAR, OTHER_SET);
     nodes.form(SET, new Document(), LabNodes.member(NEAR));
     nodes.form(OTHER_SET, new Document(), LabNodes.member(FAR));
     data(NEAR).insertOne(new Document("_id", 0));
+    createMirror();
+    awaitFirstDocument();
+    ready.run();
+    return new Stopwatch(lab, FAR);
+  }
+
+  private void createMirror() {
     String origin = "tapdb://" + LabNodes.name(NEAR) + "/" + DATABASE + "." + COLLECTION;
     nodes
         .client(FAR)
         .getDatabase(DATABASE)
         .runCommand(new Document("create", COLLECTION).append("mirror", origin));
-    awaitFirstDocument();
-    ready.run();
-    Stopwatch watch = new Stopwatch(lab, FAR);
-    return watch.until(payload.insertInto(data(NEAR)), longest, () -> hasAll(payload));
   }
 
   /** Another set of TapDB, a replica, catches up with what was inserted while its line was dead. */

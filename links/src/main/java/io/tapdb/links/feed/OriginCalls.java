@@ -89,6 +89,11 @@ final class OriginCalls {
     }
 
     @Override
+    public boolean isWanted() {
+      return listener.isWanted();
+    }
+
+    @Override
     public void replied(Doc reply) {
       if (ended.compareAndSet(false, true)) {
         if (!isLate()) {

@@ -121,6 +121,11 @@ public final class OriginSet {
     }
 
     @Override
+    public boolean isWanted() {
+      return listener.isWanted();
+    }
+
+    @Override
     public void replied(Doc reply) {
       if (!listener.isWanted()) {
         return;

@@ -39,6 +39,7 @@ class OriginSetTest {
     final Map<String, Doc> replies = new HashMap<>();
     final List<String> asked = new ArrayList<>();
     Doc lastCommand;
+    ReplyListener lastListener;
     long answerMillis;
     long pingMillis;
 
@@ -55,6 +56,7 @@ class OriginSetTest {
       }
       asked.add(to.host());
       lastCommand = command;
+      lastListener = listener;
       if (reply == null || answerMillis > timeoutMillis) {
         threads.schedule(reply == null ? 0 : timeoutMillis, () -> listener.failed("no answer"));
       } else {
@@ -126,6 +128,19 @@ class OriginSetTest {
     assertThat(outcome.message.origin().me()).isEqualTo("c:1");
     assertThat(outcome.silences).containsExactly("b:1: no answer");
     assertThat(members.asked).containsExactly("a", "b", "b", "c", "c");
+  }
+
+  @Test
+  void theReplyToAReaderThatHasLeftIsNotWanted() {
+    answers("a", "a");
+    members.answerMillis = 500;
+    FeedSource set = set("a:1");
+    ask(set);
+    assertThat(members.lastListener.isWanted()).isTrue();
+
+    set.close();
+
+    assertThat(members.lastListener.isWanted()).isFalse();
   }
 
   @Test

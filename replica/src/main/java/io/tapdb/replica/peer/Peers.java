@@ -42,6 +42,14 @@ public interface Peers {
      */
     default void begun(Doc preface) {}
 
+    /**
+     * May be asked while a reply arrives, and must not block. After false the call may fail, so
+     * that the rest of the reply stays off the line.
+     */
+    default boolean isWanted() {
+      return true;
+    }
+
     /** A listener made of two callbacks. */
     static ReplyListener of(Consumer<Doc> replied, Consumer<String> failed) {
       return new ReplyListener() {

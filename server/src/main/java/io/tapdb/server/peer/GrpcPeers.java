@@ -54,7 +54,7 @@ final class GrpcPeers implements Peers, AutoCloseable {
         to,
         command,
         timeoutMillis,
-        listener::begun,
+        Awaited.by(listener),
         listener::replied,
         why -> listener.failed(why.reason()));
   }
@@ -76,10 +76,10 @@ final class GrpcPeers implements Peers, AutoCloseable {
       HostPort to,
       Doc command,
       long timeoutMillis,
-      Consumer<Doc> begun,
+      Awaited awaited,
       Consumer<Doc> replied,
       Consumer<CallFailure> failed) {
-    link(to).call(command, timeoutMillis, begun, replied, failed);
+    link(to).call(command, timeoutMillis, awaited, replied, failed);
   }
 
   @Override

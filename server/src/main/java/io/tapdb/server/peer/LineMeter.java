@@ -41,7 +41,7 @@ final class LineMeter {
     this.agedNanos = nanos.getAsLong();
   }
 
-  /** Since bytes of a call or stream have last arrived. */
+  /** Since bytes of a call or stream have last arrived, also of a cancelled one. */
   Silence silence() {
     return silence;
   }

@@ -45,6 +45,7 @@ final class MemberChannel implements AutoCloseable {
   private final HostPort member;
   private final PeerContext context;
   private final LineMeter meter;
+  private final Runnable moved;
   private final ManagedChannel channel;
   private final AtomicBoolean skipsLogin = new AtomicBoolean();
   private final Set<SocketChannel> sockets = ConcurrentHashMap.newKeySet();
@@ -53,10 +54,16 @@ final class MemberChannel implements AutoCloseable {
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private int failures;
 
-  MemberChannel(HostPort member, PeerContext context, LineMeter meter) {
+  /**
+   * Not connected yet.
+   *
+   * @param moved runs on the event loop when more than pings has arrived
+   */
+  MemberChannel(HostPort member, PeerContext context, LineMeter meter, Runnable moved) {
     this.member = member;
     this.context = context;
     this.meter = meter;
+    this.moved = moved;
     this.channel =
         MemberResolver.channelTo(member, context.names())
             // TLS is up to OutgoingLogin, because it can be switched on while the node runs
@@ -88,6 +95,7 @@ final class MemberChannel implements AutoCloseable {
         .pipeline()
         .addLast(
             new Handshake(),
+            new LongReads(moved),
             new OutgoingLogin(member, context, skipsLogin),
             new LargeFrames(),
             new Receipts(meter.receipts()));

@@ -33,8 +33,9 @@ final class MemberLink implements AutoCloseable {
   MemberLink(HostPort member, PeerContext context) {
     this.member = member;
     this.context = context;
-    this.urgent = new MemberChannel(member, context, meter);
-    this.data = new MemberChannel(member, context, meter);
+    // a heartbeat does not show that a transfer moves
+    this.urgent = new MemberChannel(member, context, meter, () -> {});
+    this.data = new MemberChannel(member, context, meter, meter.silence()::moved);
     this.target =
         new PeerCall.Target(
             member, context, meter, BytesMarshaller.call(context.threads().replyGate()));
@@ -65,10 +66,10 @@ final class MemberLink implements AutoCloseable {
   void call(
       Doc command,
       long timeoutMillis,
-      Consumer<Doc> begun,
+      Awaited awaited,
       Consumer<Doc> replied,
       Consumer<CallFailure> failed) {
-    new PeerCall(target, data, timeoutMillis, replied, failed).transfer(command, begun);
+    new PeerCall(target, data, timeoutMillis, replied, failed).transfer(command, awaited);
   }
 
   void callUrgently(

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 /** One command to another node, which ends with its reply or with one failure. */
 final class PeerCall implements StreamObserver<PeerReply> {
   private static final int NESTING = 200;
+  private static final String NO_ANSWER = "no answer in time";
 
   /** A shorter request crosses any line within the limit. */
   private static final int LONG_REQUEST_BYTES = 64 << 10;
@@ -48,6 +49,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile ClientCall<PeerRequest, PeerReply> call;
   private volatile Future<?> timer;
+  private volatile Awaited awaited = Awaited.WHOLE;
 
   /** Whether the call still has to find out if its reply waits behind others. */
   private boolean needsMarker = true;
@@ -63,7 +65,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
     this.target = target;
     this.connection = connection;
     this.threads = target.context().threads();
-    this.tracer = target.meter().new Tracer(() -> {});
+    this.tracer = target.meter().new Tracer(this::arriving);
     this.timeoutMillis = timeoutMillis;
     this.replied = replied;
     this.failed = failed;
@@ -75,20 +77,27 @@ final class PeerCall implements StreamObserver<PeerReply> {
   }
 
   /** Sends it with a limit that counts only the time in which no bytes move. */
-  void transfer(Doc command, Consumer<Doc> begun) {
+  void transfer(Doc command, Awaited by) {
+    awaited = by;
     hasLongRequest = command.length() >= LONG_REQUEST_BYTES;
     CallOptions options =
         CallOptions.DEFAULT
             .withStreamTracerFactory(tracer.factory())
-            .withStreamTracerFactory(new Preface.Receiving(preface -> pass(preface, begun)));
+            .withStreamTracerFactory(new Preface.Receiving(this::pass));
     if (begin(command, options)) {
       lookAfter(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
   }
 
-  private void pass(Doc preface, Consumer<Doc> begun) {
+  private void pass(Doc preface) {
     if (!ended.get() && !isCutOff()) {
-      threads.guarded(() -> begun.accept(preface));
+      threads.guarded(() -> awaited.begun().accept(preface));
+    }
+  }
+
+  private void arriving() {
+    if (!awaited.isWanted().getAsBoolean()) {
+      threads.soon(() -> giveUp("the reply is no longer wanted"));
     }
   }
 
@@ -124,7 +133,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
     }
     long left = target.meter().silence().leftNanos(begunNanos, limit);
     if (left <= 0) {
-      giveUp();
+      giveUp(NO_ANSWER);
       return;
     }
     if (needsMarker && !tracer.hasBegun()) {
@@ -132,21 +141,21 @@ final class PeerCall implements StreamObserver<PeerReply> {
       PeerCall marker =
           new PeerCall(target, connection, timeoutMillis, any -> overtaken(), any -> overtaken());
       marker.needsMarker = false;
-      marker.transfer(MARKER, none -> {});
+      marker.transfer(MARKER, Awaited.WHOLE);
     }
     lookAfter(left);
   }
 
   private void overtaken() {
     if (!tracer.hasBegun()) {
-      giveUp();
+      giveUp(NO_ANSWER);
     }
   }
 
-  private void giveUp() {
+  private void giveUp(String reason) {
     if (end()) {
-      call.cancel("no answer in time", null);
-      threads.guarded(() -> failed.accept(CallFailure.other("no answer in time")));
+      call.cancel(reason, null);
+      threads.guarded(() -> failed.accept(CallFailure.other(reason)));
     }
   }
 

@@ -141,6 +141,11 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
           }
 
           @Override
+          public boolean isWanted() {
+            return listener.isWanted();
+          }
+
+          @Override
           public void replied(Doc reply) {
             if (renewals > 0 && login.hasExpiredBy(reply)) {
               renew(to, timeoutMillis, again, listener);
@@ -192,7 +197,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         command,
         timeoutMillis,
-        listener::begun,
+        Awaited.by(listener),
         reply -> {
           answered.add(to);
           if (login != null && reply.get("code").sameBytes(UNAUTHORIZED)) {
@@ -210,7 +215,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         WHO,
         PROBE_MILLIS,
-        none -> {},
+        Awaited.WHOLE,
         status -> {
           Value who = status.get("authInfo");
           Value users = who.isDocument() ? who.doc().get("authenticatedUsers") : Value.MISSING;
@@ -240,7 +245,7 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
         to,
         PROBE,
         PROBE_MILLIS,
-        none -> {},
+        Awaited.WHOLE,
         reply -> {
           if (reply.get("code").sameBytes(TOO_OLD.get("code"))) {
             listener.replied(TOO_OLD);

@@ -108,6 +108,12 @@ abstract class PeersContract {
   /** The outcome of a call. */
   static final class Outcome implements Peers.ReplyListener {
     final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+    volatile boolean isWanted = true;
+
+    @Override
+    public boolean isWanted() {
+      return isWanted;
+    }
 
     @Override
     public void replied(Doc reply) {

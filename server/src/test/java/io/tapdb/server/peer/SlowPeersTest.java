@@ -87,6 +87,18 @@ class SlowPeersTest {
     assertThat(measured.bytesIn()).isBetween(LONG_BYTES * 99L / 100, line.bytesDown());
   }
 
+  /** The buffers of loopback have all of it already, so it takes as long as without the cancel. */
+  @Test
+  void anUnwantedReplyIsCancelledAndOneBehindItsRestOutlastsItsLimit() throws Exception {
+    connect(Packing.NONE, Packing.NONE);
+    Outcome unwanted = beginLongReply();
+
+    unwanted.isWanted = false;
+
+    assertThat(unwanted.get()).isEqualTo("the reply is no longer wanted");
+    assertThat(call(SMALL, LIMIT_MILLIS).get()).isInstanceOf(Doc.class);
+  }
+
   /** A request that takes twice the limit, with a short reply. */
   private Outcome beginLongRequest() {
     Doc request = new DocWriter().copyAll(text(6)).copyAll(GrpcMember.words(LONG_BYTES)).build();
