@@ -43,6 +43,9 @@ class LinesTest {
   private static final Line NARROW = Line.of(8);
   private static final double ONCE = 1.2;
 
+  /** The most that Linux by default holds for a sender, which no cancel takes back. */
+  private static final long SOCKET_BYTES = 4 << 20;
+
   @TempDir private Path directory;
 
   private LabNodes nodes;
@@ -95,7 +98,9 @@ class LinesTest {
 
   @Test
   void aReplyThatALinkHasGivenUpLeavesTheLine() throws IOException {
-    assertCrossedOnce(over(NARROW).linkBegunAgain(LARGE_DOCUMENT));
+    Crossing crossing = over(NARROW).linkBegunAgain(LARGE_DOCUMENT);
+    assertThat(crossing.hasEnded()).as("the end of %s", crossing).isTrue();
+    assertThat(crossing.received()).isLessThan((long) (ONCE * crossing.needed()) + SOCKET_BYTES);
   }
 
   @Test
