@@ -100,7 +100,8 @@ class LinesTest {
   void aReplyThatALinkHasGivenUpLeavesTheLine() throws IOException {
     Crossing crossing = over(NARROW).linkBegunAgain(LARGE_DOCUMENT);
     assertThat(crossing.hasEnded()).as("the end of %s", crossing).isTrue();
-    assertThat(crossing.received()).isLessThan((long) (ONCE * crossing.needed()) + SOCKET_BYTES);
+    assertThat(crossing.received())
+        .isBetween(crossing.needed(), (long) (ONCE * crossing.needed()) + SOCKET_BYTES);
   }
 
   @Test
