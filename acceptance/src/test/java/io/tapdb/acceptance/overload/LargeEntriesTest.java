@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -33,6 +34,7 @@ class LargeEntriesTest {
   private static final int READERS = 40;
   private static final int TRANSACTIONS = 3;
   private static final int OPERATIONS = 1200;
+  private static final int TEXT_BYTES = 20_000;
 
   @TempDir private Path directory;
 
@@ -59,7 +61,7 @@ class LargeEntriesTest {
 
   /** Each has 24 MB. */
   private void commitTransactions() {
-    String text = "x".repeat(20_000);
+    String text = "x".repeat(TEXT_BYTES);
     for (int i = 0; i < TRANSACTIONS; i++) {
       List<Document> rows =
           IntStream.range(0, OPERATIONS).mapToObj(any -> new Document("text", text)).toList();
@@ -133,5 +135,22 @@ class LargeEntriesTest {
           Duration.ofMinutes(5),
           () -> copy.estimatedDocumentCount() == TRANSACTIONS * OPERATIONS);
     }
+    // half of the links use the line; a round crosses it once more if it has to wait for its turn
+    long needed = (long) TEXT_BYTES * OPERATIONS * TRANSACTIONS * links / 2;
+    assertThat((double) bytesOnTheLine() / needed).isPositive().isLessThan(3);
+  }
+
+  /** Since the node has started. Links to the same member share their line. */
+  private long bytesOnTheLine() {
+    return client
+        .getDatabase("admin")
+        .runCommand(new Document("replicationReport", 1))
+        .getList("links", Document.class)
+        .stream()
+        .map(link -> link.get("line", Document.class))
+        .filter(Objects::nonNull)
+        .mapToLong(line -> line.get("bytesIn", Number.class).longValue())
+        .max()
+        .orElseThrow();
   }
 }

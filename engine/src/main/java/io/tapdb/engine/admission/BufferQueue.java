@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *       wait for that in the order of their arrival, but much smaller buffers pass.
  *   <li>One task at a time may <em>overdraw</em> that limit, so tasks that hold one buffer and need
  *       another do not wait for each other.
+ *   <li>A task that cannot wait here, and has waited for a memory account instead, passes all.
  *   <li>No buffer takes the heap beyond the <em>hard limit</em>. The rest is left to replication
  *       and the commit lane, which never wait.
  * </ul>
@@ -58,6 +59,12 @@ public final class BufferQueue {
     private long leasedBytes;
     private long leaseEndNanos;
     private long largestBytes;
+    private boolean isCharged;
+
+    /** Says, before it asks, that an account bounds this task and those like it. */
+    public void markCharged() {
+      isCharged = true;
+    }
 
     private boolean hasBuffers() {
       return largestBytes > 0;
@@ -114,7 +121,7 @@ public final class BufferQueue {
       long bytes = task.wantedBytes;
       boolean isFirst = passingBytes == Long.MAX_VALUE;
       boolean fits = heap.usedBytes() + leasedBytes / COPIES + bytes <= hardLimit;
-      if (fits && bytes <= passingBytes && isShared(bytes, heap)) {
+      if (fits && (task.isCharged || (bytes <= passingBytes && isShared(bytes, heap)))) {
         lease(task, nowNanos);
       } else if (fits && mayOverdraw(task, isFirst)) {
         overdrawing = task;

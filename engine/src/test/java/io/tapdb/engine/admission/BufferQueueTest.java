@@ -53,6 +53,21 @@ class BufferQueueTest {
   }
 
   @Test
+  void aChargedTaskPassesAllButNotTheHardLimit() {
+    Stream.of(60, 60, 60).forEach(this::admitted);
+    Task first = waiting(60);
+    Task charged = new Task();
+    charged.markCharged();
+    assertThat(gets(charged, 60)).isTrue();
+    assertThat(queue.isFirst(first)).isTrue();
+
+    heap = holding(420);
+    Task another = new Task();
+    another.markCharged();
+    assertThat(gets(another, 60)).isFalse();
+  }
+
+  @Test
   void aMuchSmallerBufferPasses() {
     Stream.of(50, 50, 50).forEach(this::admitted);
     waiting(50);

@@ -4,6 +4,7 @@ package io.tapdb.links.feed;
 import io.tapdb.document.MemoryAccount;
 import io.tapdb.document.Reservation;
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.HeapShortage;
 import io.tapdb.replica.peer.Line;
 import io.tapdb.replica.port.Workers;
 import java.util.LinkedHashSet;
@@ -12,12 +13,13 @@ import java.util.SequencedSet;
 
 /**
  * Charges a reader for a {@link FeedMessage#isLarge large} round until it is done with it. A round
- * that does not fit is dropped, and asked for again once its memory is reserved. So any number of
- * links can lag behind large transactions, and a node that starts with them has memory to apply
- * them. Thread-safe.
+ * that does not fit, into the account or into the heap, is dropped, and asked for again once its
+ * memory is reserved. So any number of links can lag behind large transactions, and a node that
+ * starts with them has memory to apply them. Thread-safe.
  */
 final class ChargedSource implements FeedSource {
   private static final long PAUSE_MILLIS = 50;
+  private static final long LONGEST_PAUSE_MILLIS = 5000;
 
   private final FeedSource source;
   private final Turns turns;
@@ -34,14 +36,17 @@ final class ChargedSource implements FeedSource {
       this.account = account;
     }
 
-    /** Reserves so many bytes in all, or keeps the reader's place. A round alone always fits. */
+    /**
+     * Reserves so many bytes in all, or keeps the reader's place. A round alone always fits. A
+     * reader that has its turn may take more, since a round needs more than the bytes of its reply.
+     */
     private synchronized boolean tryReserve(Reservation memory, long bytes) {
       long more = bytes - memory.bytes();
       if (more <= 0) {
         return true;
       }
       waiting.add(memory);
-      if (!waiting.getFirst().equals(memory)) {
+      if (memory.bytes() == 0 && !waiting.getFirst().equals(memory)) {
         return false;
       }
       if (account.used() == memory.bytes()) {
@@ -104,6 +109,7 @@ final class ChargedSource implements FeedSource {
   private final class Charging implements Listener {
     private final FeedRequest request;
     private final Listener listener;
+    private long shortagePauseMillis = PAUSE_MILLIS;
 
     Charging(FeedRequest request, Listener listener) {
       this.request = request;
@@ -120,14 +126,42 @@ final class ChargedSource implements FeedSource {
         listener.received(round);
       } else {
         giveBack();
-        listener.waitsForMemory();
+        awaitMemory(bytes);
+      }
+    }
+
+    /** A reply that is asked for again may have grown by later changes. */
+    @Override
+    public boolean isCharged(long bytes) {
+      return bytes <= 2 * memory.bytes();
+    }
+
+    /** A turn helps neither a usual round nor one that has just had it: the heap is full. */
+    @Override
+    public void foundNoRoom(long bytes) {
+      boolean hadTurn = isCharged(bytes);
+      boolean isLarge = FeedMessage.isLarge(bytes);
+      giveBack();
+      if (hadTurn || !isLarge) {
+        listener.silent(HeapShortage.refusal(bytes).getMessage());
+        shortagePauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * shortagePauseMillis);
+        askInTurn(isLarge ? bytes : 0, shortagePauseMillis);
+      } else {
         awaitMemory(bytes);
       }
     }
 
     private void awaitMemory(long bytes) {
+      // a shortage that lasts stays in the link's report, and ends a clone
+      if (shortagePauseMillis < LONGEST_PAUSE_MILLIS) {
+        listener.waitsForMemory();
+      }
+      askInTurn(bytes, PAUSE_MILLIS);
+    }
+
+    private void askInTurn(long bytes, long pauseMillis) {
       workers.schedule(
-          PAUSE_MILLIS,
+          pauseMillis,
           () -> {
             if (closed) {
               return;
@@ -135,7 +169,6 @@ final class ChargedSource implements FeedSource {
             if (tryReserve(bytes)) {
               source.ask(request, this);
             } else {
-              listener.waitsForMemory();
               awaitMemory(bytes);
             }
           });

@@ -75,7 +75,11 @@ public record FeedMessage(
 
   /** Whether one entry or document has made it much larger than usual. */
   public boolean isLarge() {
-    return heapBytes() > 2 * LogPart.ROUND_BYTES;
+    return isLarge(heapBytes());
+  }
+
+  static boolean isLarge(long bytes) {
+    return bytes > 2 * LogPart.ROUND_BYTES;
   }
 
   /** About the memory that a reader needs for it. */

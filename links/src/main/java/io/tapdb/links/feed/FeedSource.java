@@ -2,6 +2,7 @@
 package io.tapdb.links.feed;
 
 import io.tapdb.document.TapdbException;
+import io.tapdb.engine.admission.HeapShortage;
 import io.tapdb.replica.peer.Line;
 import java.util.Optional;
 
@@ -14,6 +15,19 @@ public interface FeedSource extends AutoCloseable {
 
     /** Ends the request: the origin has refused it, and another member would do the same. */
     void refused(TapdbException why);
+
+    /**
+     * Ends the request: a reply of so many bytes was dropped, since the heap had no room. The
+     * sources of {@link Feeds} wait for memory instead.
+     */
+    default void foundNoRoom(long bytes) {
+      refused(HeapShortage.refusal(bytes));
+    }
+
+    /** Whether memory is reserved for a reply of that size. */
+    default boolean isCharged(long bytes) {
+      return false;
+    }
 
     /** No member has answered so far; the request goes on. */
     default void silent(String reason) {}

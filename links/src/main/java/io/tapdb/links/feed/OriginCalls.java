@@ -94,6 +94,18 @@ final class OriginCalls {
     }
 
     @Override
+    public boolean isCharged(long bytes) {
+      return listener.isCharged(bytes);
+    }
+
+    @Override
+    public void foundNoRoom(long bytes, String reason) {
+      if (ended.compareAndSet(false, true)) {
+        listener.foundNoRoom(bytes, reason);
+      }
+    }
+
+    @Override
     public void replied(Doc reply) {
       if (ended.compareAndSet(false, true)) {
         if (!isLate()) {

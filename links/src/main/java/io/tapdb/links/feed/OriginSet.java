@@ -41,6 +41,10 @@ public final class OriginSet {
 
     void refused(TapdbException why);
 
+    boolean isCharged(long bytes);
+
+    void foundNoRoom(long bytes);
+
     void silent(String reason);
   }
 
@@ -123,6 +127,17 @@ public final class OriginSet {
     @Override
     public boolean isWanted() {
       return listener.isWanted();
+    }
+
+    @Override
+    public boolean isCharged(long bytes) {
+      return listener.isCharged(bytes);
+    }
+
+    /** Another attempt, or another member, would only send the same bytes again. */
+    @Override
+    public void foundNoRoom(long bytes, String reason) {
+      listener.foundNoRoom(bytes);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.tapdb.replica.port.Workers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Keeps a long line busy for a reader that asks for one round at a time. While the reader is behind
@@ -134,7 +135,7 @@ final class ReadAhead implements FeedSource {
 
   private void start(FeedRequest request, Reservation memory) {
     onward = null;
-    Fetch begun = new Fetch(request, memory);
+    Fetch begun = new Fetch(request, memory, waiting);
     if (fetch == null) {
       fetch = begun;
     } else {
@@ -238,6 +239,9 @@ final class ReadAhead implements FeedSource {
     /** Null for a request without a budget. */
     private final Reservation memory;
 
+    /** Whom a request without a budget is for, since that one may have reserved memory. */
+    private final Listener asker;
+
     private volatile boolean isWanted = true;
 
     /** The request that is to follow, once the origin has told it. */
@@ -246,9 +250,10 @@ final class ReadAhead implements FeedSource {
     /** Handles a reply that came while this request was {@link #behind}. */
     private Runnable early;
 
-    Fetch(FeedRequest request, Reservation memory) {
+    Fetch(FeedRequest request, Reservation memory, Listener asker) {
       this.request = request;
       this.memory = memory;
+      this.asker = asker;
     }
 
     void drop() {
@@ -261,6 +266,11 @@ final class ReadAhead implements FeedSource {
     @Override
     public boolean isWanted() {
       return isWanted;
+    }
+
+    @Override
+    public boolean isCharged(long bytes) {
+      return memory == null && asker.isCharged(bytes);
     }
 
     @Override
@@ -338,9 +348,18 @@ final class ReadAhead implements FeedSource {
       return more == 0 || memory.tryGrowSparingly(more);
     }
 
-    /** A reader that has not come so far asks by itself when it has. */
     @Override
     public void refused(TapdbException why) {
+      fail(reader -> reader.refused(why));
+    }
+
+    @Override
+    public void foundNoRoom(long bytes) {
+      fail(reader -> reader.foundNoRoom(bytes));
+    }
+
+    /** A reader that has not come so far asks by itself when it has. */
+    private void fail(Consumer<Listener> tell) {
       Listener reader;
       synchronized (ReadAhead.this) {
         if (!countsFailure()) {
@@ -354,7 +373,7 @@ final class ReadAhead implements FeedSource {
         }
         reader = answered(null);
       }
-      reader.refused(why);
+      tell.accept(reader);
     }
 
     /** The next attempts have no budget, so an origin that is gone keeps no memory. */

@@ -10,7 +10,9 @@ import io.tapdb.document.bson.DocWriter;
 import io.tapdb.oplog.OpTime;
 import io.tapdb.replica.ManualClock;
 import io.tapdb.replica.SteppedThreads;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Readers that share 10 MiB for their large rounds. */
@@ -19,11 +21,16 @@ class ChargedSourceTest {
   private final ChargedSource.Turns turns = new ChargedSource.Turns(account);
   private final SteppedThreads threads = new SteppedThreads(new ManualClock());
 
+  /** Whether the heap takes the reply for a listener. */
+  private Predicate<FeedSource.Listener> hasRoom = any -> true;
+
   /** A reader, and its origin, which answers at once. */
   private final class Reader implements FeedSource.Listener {
     private final FeedSource source;
+    private final List<String> silences = new ArrayList<>();
     private int fetched;
     private int received;
+    private int waits;
 
     Reader(int megabytes) {
       Doc operation = new DocWriter().put("o", "x".repeat(megabytes << 20)).build();
@@ -35,7 +42,11 @@ class ChargedSourceTest {
             @Override
             public void ask(FeedRequest request, Listener listener) {
               fetched++;
-              listener.received(round);
+              if (hasRoom.test(listener)) {
+                listener.received(round);
+              } else {
+                listener.foundNoRoom(operation.length());
+              }
             }
 
             @Override
@@ -54,6 +65,58 @@ class ChargedSourceTest {
     public void refused(TapdbException why) {
       throw why;
     }
+
+    @Override
+    public void silent(String reason) {
+      silences.add(reason);
+    }
+
+    @Override
+    public void waitsForMemory() {
+      waits++;
+    }
+  }
+
+  @Test
+  void repliesThatFindNoRoomInTheHeapAreFetchedOnceMoreAndInTurn() {
+    hasRoom = listener -> listener.isCharged(6 << 20);
+    List<Reader> readers = List.of(new Reader(6), new Reader(6), new Reader(6));
+    for (Reader reader : readers) {
+      assertThat(reader.fetched).isOne();
+      threads.advance(60_000);
+      assertThat(List.of(reader.received, reader.fetched)).containsExactly(1, 2);
+      assertThat(reader.silences).isEmpty();
+      reader.source.release();
+    }
+  }
+
+  @Test
+  void aHeapThatStaysFullIsReportedAndTriedRarely() {
+    hasRoom = any -> false;
+    Reader reader = new Reader(6);
+    threads.advance(60_000);
+    assertThat(reader.fetched).isBetween(10, 20);
+    assertThat(reader.silences.getLast()).contains("--memoryMB");
+    assertThat(account.used()).isZero();
+
+    hasRoom = any -> true;
+    Reader other = new Reader(6);
+    int waits = reader.waits;
+    threads.advance(60_000);
+    assertThat(reader.waits).as("what would clear the report").isEqualTo(waits);
+    other.source.release();
+    threads.advance(1000);
+    assertThat(reader.received).isOne();
+  }
+
+  @Test
+  void aUsualRoundThatFindsNoRoomDoesNotWaitBehindLargeOnes() {
+    List<Reader> large = List.of(new Reader(6), new Reader(6));
+    hasRoom = any -> false;
+    Reader usual = new Reader(1);
+    hasRoom = any -> true;
+    threads.advance(1000);
+    assertThat(List.of(usual.received, large.getLast().received)).containsExactly(1, 0);
   }
 
   @Test

@@ -144,6 +144,26 @@ class OriginSetTest {
   }
 
   @Test
+  void aReplyThatFindsNoRoomIsAskedForAgainWithItsMemoryAndOfTheSameMember() {
+    List.of("a", "b", "c").forEach(host -> answers(host, "a"));
+    members.answerMillis = 500;
+    ChargedSource.Turns turns =
+        new ChargedSource.Turns(MemoryAccount.root("largeRounds", 10 << 20));
+    Outcome outcome = ask(new ChargedSource(set("a:1,b:1"), turns, threads));
+    assertThat(members.lastListener.isCharged(9 << 20)).isFalse();
+
+    members.lastListener.foundNoRoom(9 << 20, "no room");
+    threads.advance(100);
+
+    assertThat(members.lastListener.isCharged(9 << 20)).isTrue();
+    assertThat(members.lastListener.isCharged(30 << 20)).isFalse();
+    threads.advance(1000);
+    assertThat(outcome.message).isNotNull();
+    assertThat(outcome.silences).isEmpty();
+    assertThat(members.asked).containsExactly("a", "a");
+  }
+
+  @Test
   void aLateFailureIsNotHeldAgainstAMemberThatWasChosenSince() {
     List.of("a", "b", "c").forEach(host -> answers(host, "b"));
     OriginSet shared = new OriginSet(OriginAddress.parse("a:1"), members, threads, clock);

@@ -50,6 +50,19 @@ public interface Peers {
       return true;
     }
 
+    /**
+     * Whether a memory account has been charged for a reply of that size, which then need not queue
+     * for room in the heap. Must not block.
+     */
+    default boolean isCharged(long bytes) {
+      return false;
+    }
+
+    /** A failure that is no fault of the member: its reply of so many bytes had to be dropped. */
+    default void foundNoRoom(long bytes, String reason) {
+      failed(reason);
+    }
+
     /** A listener made of two callbacks. */
     static ReplyListener of(Consumer<Doc> replied, Consumer<String> failed) {
       return new ReplyListener() {

@@ -15,8 +15,9 @@ import javax.net.ssl.SSLException;
  *
  * @param kind what a caller may decide by
  * @param detail one line for operators, without the words of gRPC
+ * @param droppedBytes the size of a reply that has found no room in the heap; else 0
  */
-record CallFailure(Kind kind, String detail) {
+record CallFailure(Kind kind, String detail, long droppedBytes) {
   /** How gRPC and Netty describe a connection that has ended. */
   private static final Pattern ENDED =
       Pattern.compile(
@@ -51,6 +52,10 @@ record CallFailure(Kind kind, String detail) {
   CallFailure {
     // gRPC appends a line with its handlers
     detail = detail.lines().findFirst().orElse("");
+  }
+
+  CallFailure(Kind kind, String detail) {
+    this(kind, detail, 0);
   }
 
   /** The line for the log and for {@code lastHeartbeatMessage}. */

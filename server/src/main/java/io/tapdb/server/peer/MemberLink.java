@@ -36,9 +36,7 @@ final class MemberLink implements AutoCloseable {
     // a heartbeat does not show that a transfer moves
     this.urgent = new MemberChannel(member, context, meter, () -> {});
     this.data = new MemberChannel(member, context, meter, meter.silence()::moved);
-    this.target =
-        new PeerCall.Target(
-            member, context, meter, BytesMarshaller.call(context.threads().replyGate()));
+    this.target = new PeerCall.Target(member, context, meter);
   }
 
   /** Breaks the connections, which are then opened again like any that break. */

@@ -3,7 +3,6 @@ package io.tapdb.server.peer;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.tapdb.document.TapdbException;
@@ -32,11 +31,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
   private static final Doc MARKER = new DocWriter().put("ping", 1).build();
 
   /** What all calls to a node share. */
-  record Target(
-      HostPort member,
-      PeerContext context,
-      LineMeter meter,
-      MethodDescriptor<PeerRequest, PeerReply> method) {}
+  record Target(HostPort member, PeerContext context, LineMeter meter) {}
 
   private final Target target;
   private final MemberChannel connection;
@@ -50,6 +45,9 @@ final class PeerCall implements StreamObserver<PeerReply> {
   private volatile ClientCall<PeerRequest, PeerReply> call;
   private volatile Future<?> timer;
   private volatile Awaited awaited = Awaited.WHOLE;
+
+  /** Why the reply was dropped, which gRPC would report as a message that it cannot read. */
+  private volatile CallFailure noRoom;
 
   /** Whether the call still has to find out if its reply waits behind others. */
   private boolean needsMarker = true;
@@ -106,10 +104,19 @@ final class PeerCall implements StreamObserver<PeerReply> {
       failAtTimeout();
       return false;
     }
-    call = connection.use().newCall(target.method(), options);
+    call = connection.use().newCall(BytesMarshaller.call(this::admit), options);
     ClientCalls.asyncUnaryCall(
         call, PeerRequest.newBuilder().setCommand(MessageBytes.wrap(command)).build(), this);
     return true;
+  }
+
+  private void admit(long bytes) {
+    try {
+      threads.replyGate().admit(bytes, awaited.isCharged().test(bytes));
+    } catch (TapdbException refusal) {
+      noRoom = new CallFailure(CallFailure.Kind.OTHER, refusal.getMessage(), bytes);
+      throw refusal;
+    }
   }
 
   private void lookAfter(long nanos) {
@@ -200,8 +207,8 @@ final class PeerCall implements StreamObserver<PeerReply> {
       String text = "the reply of " + target.member() + " is damaged: " + damaged.getMessage();
       failed.accept(CallFailure.other(text));
       return;
-    } catch (TapdbException noRoom) {
-      failed.accept(CallFailure.other(noRoom.getMessage()));
+    } catch (TapdbException refused) {
+      failed.accept(noRoom == null ? CallFailure.other(refused.getMessage()) : noRoom);
       return;
     }
     replied.accept(read);
@@ -210,7 +217,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
   private Doc read(PeerReply reply) throws IOException {
     byte[] bytes;
     if (reply.hasPacked()) {
-      bytes = target.context().packing().unpack(reply.getPacked(), threads.replyGate());
+      bytes = target.context().packing().unpack(reply.getPacked(), this::admit);
       target.meter().saved(bytes.length - reply.getSerializedSize());
     } else {
       bytes = MessageBytes.unwrap(reply.getReply());
@@ -230,7 +237,7 @@ final class PeerCall implements StreamObserver<PeerReply> {
     if (isCutOff()) {
       failAtTimeout();
     } else {
-      threads.guarded(() -> failed.accept(CallFailure.of(broken)));
+      threads.guarded(() -> failed.accept(noRoom == null ? CallFailure.of(broken) : noRoom));
     }
   }
 

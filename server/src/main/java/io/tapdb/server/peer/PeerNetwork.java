@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
 
 /**
  * The network between the members: connections from this node to others, and the service it offers
@@ -64,12 +63,8 @@ public final class PeerNetwork implements AutoCloseable {
     return peers;
   }
 
-  /**
-   * Connections to other sets, which {@link #cutOff} cuts too; closed by the caller.
-   *
-   * @param replyGate throws unless there is room for a large reply of that size
-   */
-  public LinkNetwork otherSets(LinkNetwork.Ways ways, LongConsumer replyGate) {
+  /** Connections to other sets, which {@link #cutOff} cuts too; closed by the caller. */
+  public LinkNetwork otherSets(LinkNetwork.Ways ways, ReplyGate replyGate) {
     PeerContext context = peers.context();
     return new LinkNetwork(
         () ->

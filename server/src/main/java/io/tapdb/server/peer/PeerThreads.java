@@ -13,7 +13,6 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * The threads for traffic between members. They are separate from those that serve clients, so that
@@ -26,7 +25,7 @@ final class PeerThreads implements AutoCloseable {
   private static final int LISTENERS = 8;
 
   private final Consumer<Throwable> onFault;
-  private final LongConsumer replyGate;
+  private final ReplyGate replyGate;
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("peer-network", true), NioIoHandler.newFactory());
@@ -58,22 +57,17 @@ final class PeerThreads implements AutoCloseable {
    * @param onFault called with exceptions that escape a listener
    */
   PeerThreads(Consumer<Throwable> onFault) {
-    this(onFault, bytes -> {});
+    this(onFault, ReplyGate.OPEN);
   }
 
-  /**
-   * Threads for the traffic with other sets, which has no reserve of memory.
-   *
-   * @param replyGate throws unless there is room for a large reply of that size; its call then
-   *     fails
-   */
-  PeerThreads(Consumer<Throwable> onFault, LongConsumer replyGate) {
+  /** Threads for the traffic with other sets, which has no reserve of memory. */
+  PeerThreads(Consumer<Throwable> onFault, ReplyGate replyGate) {
     this.replyGate = replyGate;
     this.onFault = onFault;
     listeners.allowCoreThreadTimeOut(true);
   }
 
-  LongConsumer replyGate() {
+  ReplyGate replyGate() {
     return replyGate;
   }
 

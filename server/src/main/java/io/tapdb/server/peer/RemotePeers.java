@@ -146,6 +146,16 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
           }
 
           @Override
+          public boolean isCharged(long bytes) {
+            return listener.isCharged(bytes);
+          }
+
+          @Override
+          public void foundNoRoom(long bytes, String reason) {
+            listener.foundNoRoom(bytes, reason);
+          }
+
+          @Override
           public void replied(Doc reply) {
             if (renewals > 0 && login.hasExpiredBy(reply)) {
               renew(to, timeoutMillis, again, listener);
@@ -228,6 +238,10 @@ public final class RemotePeers extends CallsOnly implements AutoCloseable {
   }
 
   private void explain(HostPort to, CallFailure failure, ReplyListener listener) {
+    if (failure.droppedBytes() > 0) {
+      listener.foundNoRoom(failure.droppedBytes(), failure.reason());
+      return;
+    }
     switch (failure.kind()) {
       case LOGIN_REFUSED -> listener.replied(refusal(failure.detail()));
       case LOGIN_REQUIRED ->

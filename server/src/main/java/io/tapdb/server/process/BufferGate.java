@@ -64,10 +64,14 @@ final class BufferGate {
   /**
    * Admits one buffer on a thread that must not wait.
    *
+   * @param isCharged as in {@link BufferQueue.Task#markCharged}
    * @throws io.tapdb.document.TapdbException if there is no room
    */
-  void admitAtOnce(long bytes) {
+  void admitAtOnce(long bytes, boolean isCharged) {
     Visitor once = new Visitor();
+    if (isCharged) {
+      once.markCharged();
+    }
     if (!once.ask(bytes)) {
       collectIfWanted();
     }

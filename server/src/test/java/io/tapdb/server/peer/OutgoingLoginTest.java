@@ -143,7 +143,7 @@ class OutgoingLoginTest {
   void aLinkWithACredentialLearnsThatItsOriginIsTooOld() {
     connect(true);
     LinkNetwork.Way way = new LinkNetwork.Way(new RemoteLogin("u", "p", "admin"), RemoteTls.NONE);
-    try (LinkNetwork links = ours.otherSets(route -> way, bytes -> {})) {
+    try (LinkNetwork links = ours.otherSets(route -> way, ReplyGate.OPEN)) {
       Peers origin = links.by(OtherSets.Route.DEFAULT);
       String outcome = call(origin, Doc::toString);
       // on a busy machine the first connection can outlast the wait for the second answer

@@ -161,9 +161,9 @@ class BufferGateTest {
 
   @Test
   void aThreadThatMustNotWaitIsRefusedForLiveDataButNotForGarbage() {
-    assertThatThrownBy(() -> gate.admitAtOnce(BUFFER_BYTES)).hasMessageContaining("no room");
+    assertThatThrownBy(() -> gate.admitAtOnce(BUFFER_BYTES, false)).hasMessageContaining("no room");
     live.set(0);
-    gate.admitAtOnce(BUFFER_BYTES);
+    gate.admitAtOnce(BUFFER_BYTES, false);
     assertThat(used).hasValue(0);
   }
 }

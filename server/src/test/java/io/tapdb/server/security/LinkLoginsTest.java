@@ -86,7 +86,7 @@ class LinkLoginsTest {
     Map<String, String> parameters = Map.of("linkCredentialsFile", credentials());
     target = new NodeSecurity(new SecurityOptions(Map.of()), parameters, event -> {});
     network = new PeerNetwork(() -> 0, FAULTS::add, target, List.of(), event -> {});
-    otherSets = network.otherSets(target::wayOf, bytes -> {});
+    otherSets = network.otherSets(target::wayOf, (bytes, isCharged) -> {});
   }
 
   private static String credentials() throws IOException {
