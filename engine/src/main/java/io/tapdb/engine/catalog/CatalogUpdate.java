@@ -297,10 +297,14 @@ public final class CatalogUpdate {
     return CollectionRow.of(collection, timestamp);
   }
 
-  /** Marks more paths of an index as multikey, for which there is no separate log entry. */
+  /**
+   * Marks more paths as multikey, for which there is no separate log entry.
+   *
+   * @param bits for each of the first indexes; the row holds all indexes, so they change together
+   */
   public static Outcome multikey(
-      Catalog before, CollectionEntry collection, int index, long bits, long timestamp) {
-    CollectionEntry changed = collection.withMultikey(index, bits);
+      Catalog before, CollectionEntry collection, long[] bits, long timestamp) {
+    CollectionEntry changed = collection.withMultikey(bits);
     return new Outcome(
         before.with(changed, 0), List.of(CollectionRow.of(changed, timestamp)), List.of());
   }

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * One collection in the catalog.
@@ -226,11 +227,22 @@ public record CollectionEntry(
   /**
    * The same collection with more multikey paths; the version stays, since write plans do not rely
    * on them.
+   *
+   * @param bits for each of the first indexes
    */
-  CollectionEntry withMultikey(int index, long bits) {
+  CollectionEntry withMultikey(long[] bits) {
     List<IndexEntry> changed = new ArrayList<>(indexes);
-    changed.set(index, changed.get(index).withMultikey(bits));
+    for (int index : indexesLacking(bits)) {
+      changed.set(index, changed.get(index).withMultikey(bits[index]));
+    }
     return withIndexes(changed, version);
+  }
+
+  /** The numbers of the indexes that are not yet multikey in all their bits. */
+  public int[] indexesLacking(long[] bits) {
+    return IntStream.range(0, bits.length)
+        .filter(index -> bits[index] != 0 && (bits[index] & ~indexes.get(index).multikey()) != 0)
+        .toArray();
   }
 
   CollectionEntry withNamespace(Namespace to, long timestamp) {

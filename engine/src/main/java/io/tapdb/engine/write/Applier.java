@@ -120,9 +120,9 @@ final class Applier {
   }
 
   private void noteMultikey(DocumentWrite write, OpTime opTime) {
-    UUID uuid = write.collection().uuid();
-    for (int index = 0; index < write.collection().indexes().size(); index++) {
-      noteMultikey(uuid, index, write.newMultikey(index), opTime);
+    long[] bits = write.newMultikey();
+    if (bits != null) {
+      noteMultikey(write.collection().uuid(), bits, opTime);
     }
   }
 
@@ -194,10 +194,13 @@ final class Applier {
     }
   }
 
-  private void noteMultikey(UUID uuid, int index, long bits, OpTime opTime) {
-    CollectionEntry now = bits == 0 ? null : catalogs.newest().find(uuid);
-    if (now != null && (now.indexes().get(index).multikey() & bits) != bits) {
-      put(CatalogUpdate.multikey(catalogs.newest(), now, index, bits, opTime.timestamp()), opTime);
+  private void noteMultikey(UUID uuid, long[] bits, OpTime opTime) {
+    CollectionEntry now = catalogs.newest().find(uuid);
+    int[] lacking = now == null ? new int[0] : now.indexesLacking(bits);
+    if (lacking.length > 0) {
+      put(CatalogUpdate.multikey(catalogs.newest(), now, bits, opTime.timestamp()), opTime);
+    }
+    for (int index : lacking) {
       // a document that a scan has passed can now get further keys, and keep the one that it had
       store.noteMove(now.indexes().get(index).table());
     }
@@ -265,7 +268,9 @@ final class Applier {
     if (fill.keys().size() > 0) {
       store.fill(fill.table(), fill.keys(), published);
     }
-    noteMultikey(fill.collection().uuid(), fill.index(), fill.multikey(), published);
+    long[] bits = new long[fill.index() + 1];
+    bits[fill.index()] = fill.multikey();
+    noteMultikey(fill.collection().uuid(), bits, published);
   }
 
   /** Applies one log entry to the state just before it, and publishes it. */

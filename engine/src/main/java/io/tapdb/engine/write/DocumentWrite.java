@@ -221,9 +221,14 @@ final class DocumentWrite {
     return longest;
   }
 
-  /** For an index by its number: bits of the fields that become multikey with this write. */
-  long newMultikey(int index) {
-    return multikey[index];
+  /** For each index, the bits of the fields that become multikey; null if no field does. */
+  long[] newMultikey() {
+    for (long bits : multikey) {
+      if (bits != 0) {
+        return multikey.clone();
+      }
+    }
+    return null;
   }
 
   long recordId() {

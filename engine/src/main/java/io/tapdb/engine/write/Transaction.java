@@ -289,12 +289,10 @@ public final class Transaction {
     for (KeyChange key : write.keys()) {
       writeSet.put(key.table(), key.key(), key.value());
     }
-    for (int index = 0; index < write.collection().indexes().size(); index++) {
-      long bits = write.newMultikey(index);
-      CollectionEntry now = bits == 0 ? null : catalog.find(write.collection().uuid());
-      if (now != null && (now.indexes().get(index).multikey() & bits) != bits) {
-        catalog = CatalogUpdate.multikey(catalog, now, index, bits, 0).catalog();
-      }
+    long[] bits = write.newMultikey();
+    CollectionEntry now = bits == null ? null : catalog.find(write.collection().uuid());
+    if (now != null && now.indexesLacking(bits).length > 0) {
+      catalog = CatalogUpdate.multikey(catalog, now, bits, 0).catalog();
     }
   }
 

@@ -178,7 +178,8 @@ class CatalogTest {
     change(ONE, "{create: 'c'}");
     change(ONE, "{createIndexes: 'c', v: 2, key: {a: 1, b: 1}, name: 'ab'}");
     long version = find("c").version();
-    Catalog changed = CatalogUpdate.multikey(history.newest(), find("c"), 1, 2, 9).catalog();
+    Catalog changed =
+        CatalogUpdate.multikey(history.newest(), find("c"), new long[] {0, 2}, 9).catalog();
     IndexEntry index = changed.find(ONE).index("ab");
     assertThat(index.isMultikey()).isTrue();
     assertThat(index.isMultikey(0)).isFalse();

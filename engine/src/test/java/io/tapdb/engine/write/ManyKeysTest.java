@@ -99,6 +99,20 @@ class ManyKeysTest {
   }
 
   @Test
+  void aDocumentThatMakesManyIndexesMultikeyWritesTheCatalogOnce() {
+    IntStream.range(0, 63).forEach(i -> engine.createIndex(index(i)));
+    long ofOneIndex = bytesOfInsert("{_id: 1, f0: [1]}");
+    assertThat(bytesOfInsert("{_id: 2, a: [1]}")).isLessThan(2 * ofOneIndex);
+    assertThat(engine.problems()).isEmpty();
+  }
+
+  private long bytesOfInsert(String document) {
+    engine.flushAll();
+    engine.insert(document);
+    return engine.engine().maintenance().statistics().get("unflushedBytes");
+  }
+
+  @Test
   void keysCannotGrowBeyondTheLimitIndexByIndex() {
     limitKeys(engine, 1 << 20);
     engine.createIndex(index(0));
