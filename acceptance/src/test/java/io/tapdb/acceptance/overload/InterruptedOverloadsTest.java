@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Goal: a request that would run for long ends within 100 ms of CPU time of the node's own threads,
- * after {@code killOp}, after its connection is closed, and after {@code maxTimeMS}. The node has
- * run and ended that request once before.
+ * after {@code killOp}, after its connection is closed, and after {@code maxTimeMS}.
  */
 @Tag("soak")
 class InterruptedOverloadsTest {
@@ -48,8 +47,6 @@ class InterruptedOverloadsTest {
       cpu = new NodeCpu(set.process(0).pid());
       node.prepare(overload.preparation());
       command = overload.clients().getFirst().recipe().commands().getFirst().without("maxTimeMS");
-      // no signal interrupts the loading of classes, such as Lucene's for the first search
-      afterKill();
       List<Long> late = List.of(afterKill(), afterClose(), afterLimit());
       System.out.printf("%s: killOp, close and maxTimeMS took %s ms%n", overload, late);
       assertThat(late).allMatch(millis -> millis <= MAX_MILLIS);

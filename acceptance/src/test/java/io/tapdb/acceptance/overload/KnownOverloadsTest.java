@@ -128,24 +128,8 @@ class KnownOverloadsTest {
         .allMatch(wait -> wait.working() <= MAX_WAIT_MILLIS);
   }
 
-  /**
-   * Returns the bystander's waits. Code that is not compiled yet takes several times as long, so a
-   * load that reaches its limit of time fails only if it does so again on the same node.
-   */
+  /** Returns the bystander's waits. */
   private List<Times> serve(Overload overload) throws IOException {
-    Served served = serveOnce(overload);
-    List<Times> waits = new ArrayList<>(served.waits());
-    if (served.timedOut() && !overload.mayTimeOut()) {
-      served = serveOnce(overload);
-      waits.addAll(served.waits());
-      assertThat(served.timedOut()).as("the second run reaches its maxTimeMS too").isFalse();
-    }
-    return waits;
-  }
-
-  private record Served(List<Times> waits, boolean timedOut) {}
-
-  private Served serveOnce(Overload overload) throws IOException {
     List<Visit> visits = new ArrayList<>();
     try (Bystander bystander = new Bystander(node.port(), cpu)) {
       node.run("{dropDatabase: 1, $db: 'test'}");
@@ -175,9 +159,8 @@ class KnownOverloadsTest {
               answer ->
                   ACCEPTED.contains(answer.code())
                       || answer.message().contains(LIMIT_OF_SEARCH)
-                      || answer.code() == TIMED_OUT);
-      return new Served(
-          bystander.waits(), answers.stream().anyMatch(answer -> answer.code() == TIMED_OUT));
+                      || (answer.code() == TIMED_OUT && overload.mayTimeOut()));
+      return bystander.waits();
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError(failure + "\n" + node.condition(), failure);
     }

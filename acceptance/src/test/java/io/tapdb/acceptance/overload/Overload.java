@@ -28,6 +28,11 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   private static final String THOUSAND =
       "{insert: 'c', documents: [<list 1000|{a: #}>]}, " + indexes(1, "a: 1");
   private static final String NUMBERED = "{insert: 'c', documents: [<list 40000|{n: #}>]}";
+  private static final String ALONG_CHAIN =
+      """
+      {$limit: 1}, {$graphLookup: {from: 'c', startWith: 0, connectFromField: 'next',
+        connectToField: '_id', as: 'all'}}""";
+
   private static final String WIDE = "<list 30|" + insert("{<list 50000|f#: #>}") + ">";
   private static final String SYLLABLES =
       IntStream.range(0, 245)
@@ -239,12 +244,12 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               find("<list 5000|f#: #>")),
           of(
               "a search for many patterns",
-              searchable("{s: 'a'}"),
+              searched("{s: 'a'}"),
               search(
                   "regex: {path: 's', allowAnalyzedField: true, query: [<list 1000|'(a?){1500}#'>]}")),
           of(
               "a search for a long sloppy phrase",
-              searchable("{s: '<text 100000|x >'}"),
+              searched("{s: '<text 100000|x >'}"),
               search("phrase: {path: 's', slop: 1000, query: '<text 500|x >'}")),
           of(
               "a queue after many deletes",
@@ -252,12 +257,12 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
               QUEUE_ROUNDS),
           of(
               "$graphLookup along a chain of 50,000",
-              insert("<list 50000|{_id: #, next: #+}>"),
-              counted(
-                  "c",
-                  """
-                  {$limit: 1}, {$graphLookup: {from: 'c', startWith: 0, connectFromField: 'next',
-                    connectToField: '_id', as: 'all'}}""")),
+              // the first run, before its code is compiled, takes up to five times as long
+              insert("<list 50000|{_id: #, next: #+}>")
+                  + ", {aggregate: 'c', cursor: {}, pipeline: ["
+                  + ALONG_CHAIN
+                  + ", {$count: 'n'}]}",
+              counted("c", ALONG_CHAIN)),
           of(
               "200 MB deleted and dropped",
               insert("{s: '<text 100000|x>'}")
@@ -317,6 +322,12 @@ record Overload(String name, Recipe preparation, List<Client> clients) {
   private static String searchable(String documents) {
     return insert(documents)
         + ", {createSearchIndexes: 'c', indexes: [{definition: {mappings: {dynamic: true}}}]}";
+  }
+
+  /** With a first search, which loads Lucene and indexes the documents; no signal ends those. */
+  private static String searched(String documents) {
+    return searchable(documents)
+        + ", {aggregate: 'c', pipeline: [{$search: {text: {path: 's', query: 'y'}}}], cursor: {}}";
   }
 
   private static String search(String... options) {
