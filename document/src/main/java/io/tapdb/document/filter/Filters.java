@@ -63,8 +63,14 @@ public final class Filters {
 
   private static WorkMeter meterOf(List<Filter> filters) {
     for (Filter filter : filters) {
-      if (filter instanceof LogicalFilter logical) {
-        return logical.meter;
+      WorkMeter meter =
+          switch (filter) {
+            case LogicalFilter logical -> logical.meter;
+            case PathFilter leaf -> leaf.meter;
+            default -> WorkMeter.NONE;
+          };
+      if (meter != WorkMeter.NONE) {
+        return meter;
       }
     }
     return WorkMeter.NONE;

@@ -20,7 +20,7 @@ public final class PathFilter implements Filter {
 
   private final FieldPath path;
   private final PathWalk walk;
-  private final WorkMeter meter;
+  final WorkMeter meter;
   private final ValueMatcher test;
   private final boolean negated;
 
