@@ -54,7 +54,10 @@ class DistantBackupTest {
           CompletableFuture.supplyAsync(() -> Tool.run("backup", uri, "--dir", directory));
       Eventually.until("it moves", () -> line.bytesDown() > 6_000_000 || backup.isDone());
       line.reset();
-      assertThat(backup.join().err()).isEmpty();
+      // a call that is repeated on another connection can meet the reset again, and the tool says
+      // so
+      assertThat(backup.join().err())
+          .matches("(tapdb: \\S+: the connection has (ended|failed: .+); trying again\\R)?");
       assertThat(backup.join().code()).isZero();
     }
     Tool.ok("restore", "--dir", directory, "--check");
