@@ -1144,6 +1144,8 @@
         <excluded.test.groups>release,soak</excluded.test.groups>
         <test.groups>full</test.groups>
         <default.tier>false</default.tier>
+        <!-- most tests have one busy thread, or wait for their nodes a part of the time -->
+        <forkCount>2</forkCount>
         <!-- most of these JVMs drive other processes, or end before the optimising compiler has paid for itself -->
         <full.tier.jit>-XX:TieredStopAtLevel=1</full.tier.jit>
       </properties>

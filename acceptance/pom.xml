@@ -114,8 +114,6 @@
     <profile>
       <id>full</id>
       <properties>
-        <!-- most tests wait for their processes a part of the time -->
-        <forkCount>2</forkCount>
         <errorprone.modules>*</errorprone.modules>
         <!-- up to two modules whose test classes they use -->
         <errorprone.fixtures>${errorprone.modules}</errorprone.fixtures>

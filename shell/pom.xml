@@ -105,14 +105,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <!-- most tests wait for a node a part of the time -->
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -47,14 +47,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <!-- most tests wait for a node a part of the time -->
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -43,7 +43,7 @@ class SearchEqualsScanTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void showingLaterVersionsToAnEarlierSnapshotIsFound() {
     assertFound(
         Mutant.of(INDEX + "Overlay", "upTo = later(watermarks.newest(), at)", "upTo = at")
@@ -52,14 +52,14 @@ class SearchEqualsScanTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void indexingWhatIsRolledBackLaterIsFound() {
     assertFound(
         Mutant.of(INDEX + "Shared", "store.maintenance().stable().timestamp()", "published"));
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void anOverlayThatOmitsChangesIsStoppedAtItsCause() {
     Mutant faulty =
         Mutant.of(INDEX + "Overlay", "!isAfter(handle.totals().changed(), same)", "same != 0");
@@ -70,7 +70,7 @@ class SearchEqualsScanTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void indexingFromTheNewestSnapshotIsStoppedAtItsCause() {
     Mutant faulty = Mutant.of(INDEX + "IndexFeed", "openNear(at)", "open()");
 

@@ -35,6 +35,7 @@ class QueryMemoryTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("release")
   void queriesOverSeveralTimesTheMemoryOfAStage() throws Exception {
     check("256m", 12_000);
   }

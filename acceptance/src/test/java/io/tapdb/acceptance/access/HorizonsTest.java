@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * localhost.
  */
 @Timeout(300)
-@Tag("full")
+@Tag("release")
 class HorizonsTest {
   private static final String SHOP = "/shop?replicaSet=rs0&w=majority";
 

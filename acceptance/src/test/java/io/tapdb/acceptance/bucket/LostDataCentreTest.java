@@ -40,7 +40,7 @@ class LostDataCentreTest {
   @TempDir private Path directory;
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void severalTroublesInARow() throws Exception {
     run(
         S3Server.Kind.SEAWEEDFS,

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * each transfer in a third one, as an application would, while others read all accounts.
  */
 @ExtendWith(SharedSet.class)
-@Tag("full")
+@Tag("release")
 class TransfersTest {
   private static final int TRANSFERRING = 4;
   private static final int MORE = 50;

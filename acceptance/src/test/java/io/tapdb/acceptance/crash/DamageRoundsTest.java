@@ -73,7 +73,7 @@ class DamageRoundsTest {
 
   /** The first round is sure to need a copy. */
   @Test
-  @Tag("full")
+  @Tag("release")
   void twoRounds() throws Exception {
     run(2);
   }

@@ -44,7 +44,7 @@ class OddMemberTest {
   @TempDir private Path directory;
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void oneChangedDocumentIsNamedUntilItsMemberIsRecopied() throws Exception {
     findAndMend(300);
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * client of three processes that count their queries; one of them lags behind, and finally it is
  * the only one left.
  */
-@Tag("full")
+@Tag("release")
 class ReadPreferenceTest {
   private static final int LEADING = 0;
   private static final int REPORTING = 1;

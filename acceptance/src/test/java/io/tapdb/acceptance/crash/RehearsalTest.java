@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secondary that rehearses, in processes with the optimising compiler. */
-@Tag("full")
+@Tag("release")
 class RehearsalTest {
   private static final Duration LONGEST = Duration.ofMinutes(3);
   private static final String ENDED = "The rehearsal ended";

@@ -39,7 +39,7 @@ class CostsTest {
 
   /** Always the same seeds, so only MongoDB's choices are left to chance. */
   @Test
-  @Tag("full")
+  @Tag("release")
   void aFewWorkloadsCostNoMore() throws IOException {
     long seeds = Long.getLong("seeds", Long.getLong("seed") == null ? SEEDS : 1);
     withServers(

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A small node that sees 16 processors and has the optimising compiler, as most users' nodes do.
  * Its documents are just above half a MiB, for which a collector with regions takes twice as much.
  */
-@Tag("full")
+@Tag("release")
 class ManyProcessorsTest {
   private static final int MEGABYTES = 1024;
   private static final int DOCUMENT_BYTES = 515 << 10;

@@ -29,7 +29,7 @@ class GeneratedMovesTest {
 
   /** Always the same seeds, or those of {@code -Dseed=N} or {@code -Donly=N,M}. */
   @Test
-  @Tag("full")
+  @Tag("release")
   void someMovesEndEqual() throws IOException, InterruptedException {
     String seeds = System.getProperty("only", System.getProperty("seed", "139,1"));
     run(Stream.of(seeds.split(",", -1)).mapToLong(Long::parseLong));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: a move and its way back leave alone what is excluded, bring all documents of capped
  * collections, and give the old cluster the definitions that it had.
  */
-@Tag("full")
+@Tag("release")
 class KeptDefinitionsTest {
   private static final String BEFORE =
       """

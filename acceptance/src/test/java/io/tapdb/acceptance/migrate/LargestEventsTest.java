@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: both drivers get the event of the largest document, and no event ends a move. */
-@Tag("full")
+@Tag("release")
 class LargestEventsTest {
   private static final int MAX_BYTES = 16 << 20;
 

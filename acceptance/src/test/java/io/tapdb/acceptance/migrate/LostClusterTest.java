@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goal: when the new cluster is killed after {@code finish --reverse}, the commands of the page let
  * the old one serve writes and expire as before. The tool has the roles that the page lists.
  */
-@Tag("full")
+@Tag("release")
 class LostClusterTest {
   private static final String CAPPED = "{listCollections: 1, filter: {name: 'last'}}";
 

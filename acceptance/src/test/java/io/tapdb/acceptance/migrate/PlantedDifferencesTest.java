@@ -27,7 +27,7 @@ class PlantedDifferencesTest {
   @TempDir private Path directory;
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void amongTwentyThousandDocuments() throws IOException, InterruptedException {
     plantAmong(20_000);
   }

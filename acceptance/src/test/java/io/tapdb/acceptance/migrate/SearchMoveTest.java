@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: search indexes move between servers that have search, and are named where they cannot. */
-@Tag("full")
+@Tag("release")
 class SearchMoveTest {
   private static final String ALL = "definition: {mappings: {dynamic: true}}";
   private static final String VECTORS =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: a verification succeeds under writes if the sides are equal, and in no other case. */
-@Tag("full")
+@Tag("release")
 class VerdictTest {
   @AutoClose private static Deployment old;
   @AutoClose private static Deployment tapdb;

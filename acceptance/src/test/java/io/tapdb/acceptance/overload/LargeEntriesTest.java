@@ -80,7 +80,7 @@ class LargeEntriesTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void streamsAndQueriesOfTheOplog() {
     BsonTimestamp before =
         shop.runCommand(new Document("create", "imports"))
@@ -103,7 +103,7 @@ class LargeEntriesTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void writersThatConflictOnLargeDocuments() {
     MongoCollection<Document> scans = shop.getCollection("scans");
     String text = "x".repeat(15_000_000);

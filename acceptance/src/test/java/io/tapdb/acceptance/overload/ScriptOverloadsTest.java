@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Goal: whatever scripts do, they get a clear error, and a small node goes on serving its other
  * clients. Method: a real node with {@code --memoryMB 768}, through the official driver.
  */
-@Tag("full")
+@Tag("release")
 class ScriptOverloadsTest {
   private static final String ENDLESS = "for (;;);";
   private static final int AT_ONCE = 200;

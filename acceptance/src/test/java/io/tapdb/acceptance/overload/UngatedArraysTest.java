@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every large array that a node allocates has passed the gate. */
-@Tag("full")
+@Tag("release")
 class UngatedArraysTest {
   @TempDir private Path directory;
 

@@ -129,6 +129,7 @@ class OthersDirectoriesTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("sets")
+  @Tag("release")
   void aSetOpensWholeAndGoesOnWorking(Path archive) throws Exception {
     Expected expected = unpack(archive);
     Map<Path, Integer> ports = ports(expected);
@@ -172,6 +173,7 @@ class OthersDirectoriesTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("setsWithMoments")
+  @Tag("release")
   void aSetKeepsItsSearchIndexesAndRecordsAndGoesOnWorking(Path archive) throws Exception {
     Expected expected = unpack(archive);
     ExpectedMoments moments = new ExpectedMoments(expected);
@@ -257,6 +259,7 @@ class OthersDirectoriesTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("backupsWithMoments")
+  @Tag("release")
   void backupsWithKeysAndInBucketsRestoreEachOfTheirMoments(Path archive) throws Exception {
     try (ExpectedBackups backups = new ExpectedBackups(unpack(archive), directory)) {
       backups.checkListings();

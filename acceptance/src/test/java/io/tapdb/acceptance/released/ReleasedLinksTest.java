@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * stored go on where they were. Method: {@link LinkedSets} of each release that has these are kept;
  * this version starts them, finds what was in them, and uses each part.
  */
-@Tag("full")
+@Tag("release")
 class ReleasedLinksTest {
   private static final Path KEPT = Released.KEPT.resolve("linked");
 

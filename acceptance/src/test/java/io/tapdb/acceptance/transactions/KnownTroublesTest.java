@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * attempts, errors or bytes; {@code perf/bench transactions} measures the same under full load.
  */
 @ExtendWith(SharedSet.class)
-@Tag("full")
+@Tag("release")
 class KnownTroublesTest {
   private static final int LOCK_TIMEOUT = 24;
   private static final int NO_SUCH_TRANSACTION = 251;

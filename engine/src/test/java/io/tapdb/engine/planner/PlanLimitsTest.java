@@ -148,7 +148,7 @@ class PlanLimitsTest {
 
   /** The meter checks once for each fixed amount of work, so the checks measure the planning. */
   @Test
-  @Tag("full")
+  @Tag("release")
   void planningCostsInProportionIsChargedAndCanBeStopped() {
     fill(300, "");
     IntStream.range(0, 63).forEach(i -> engine.createIndex("{key: {b: 1, a: 1, f" + i + ": 1}}"));

@@ -324,7 +324,7 @@ class PlansTwinTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aBoundThatLeavesOutItsEndIsFound() {
     assertThatThrownBy(
             () -> {
@@ -338,7 +338,7 @@ class PlansTwinTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void theRandomRequestsReachEveryKindOfPlan() {
     for (int seed = 0; seed < 20; seed++) {
       new Scene(new SplittableRandom(seed), filter -> filter).run();

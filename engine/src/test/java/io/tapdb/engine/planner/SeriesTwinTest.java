@@ -326,7 +326,7 @@ class SeriesTwinTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void historiesOverSeveralBlocksGiveTheSameAnswers() {
     Seeds.forEach(12, random -> new Scene(random).run(8, random.nextInt(3) == 0 ? 3000 : 200));
   }

@@ -36,7 +36,7 @@ class MemtableInterleavingTest {
   };
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void readersSeeWhatWasPublished() throws Exception {
     Interleavings.check(SCHEDULES, SCENARIOS);
   }
@@ -48,7 +48,7 @@ class MemtableInterleavingTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aMapThatIsPublishedBeforeItIsFilledIsFound(@TempDir Path classes) {
     Mutant mutant = Mutant.of(KeyTable.class, "Slots grown = new", "Slots grown = slots = new");
     assertThatThrownBy(() -> Interleavings.check(mutant, classes, SCHEDULES, RecordMapGrows.class))
@@ -56,7 +56,7 @@ class MemtableInterleavingTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aResultThatIsNotValidatedAfterTheReadIsFound(@TempDir Path classes) {
     Mutant mutant =
         Mutant.of(

@@ -34,7 +34,7 @@ class ViewInterleavingTest {
   };
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aViewIsFreedOnceAndAfterItsLastReader() throws Exception {
     Interleavings.check(SCHEDULES, SCENARIOS);
   }
@@ -46,7 +46,7 @@ class ViewInterleavingTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aCheckThenIncrementOfTheCountIsFound(@TempDir Path classes) {
     Mutant mutant =
         Mutant.of(

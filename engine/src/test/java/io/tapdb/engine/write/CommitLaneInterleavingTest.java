@@ -30,7 +30,7 @@ class CommitLaneInterleavingTest {
   };
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void everyItemIsDoneOnceAndAlone() throws Exception {
     Interleavings.check(SCHEDULES, SCENARIOS);
   }
@@ -42,7 +42,7 @@ class CommitLaneInterleavingTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void aLostWakeUpIsFound(@TempDir Path classes) {
     Mutant mutant =
         Mutant.of(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that can open no file for a while lives on, and needs no restart afterwards. */
 @Timeout(180)
-@Tag("full")
+@Tag("release")
 @EnabledOnOs(OS.LINUX)
 class NoFreeDescriptorsTest {
   private static final int FILES = 1000;

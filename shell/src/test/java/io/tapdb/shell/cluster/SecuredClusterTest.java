@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a set with {@code --auth --tls}, and types what the command prints into bash. */
-@Tag("full")
+@Tag("release")
 @Timeout(600)
 class SecuredClusterTest {
   private static final String SET = "Zoe's $set & 100%";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("release")
 @Timeout(300)
 class StoppedClusterTest {
   private static final int LONGER_THAN_THE_TOOL_WAITS = 3_600_000;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * secret, field and value on a real member contains a marked word or number, which the file must
  * lack. The set's other member is down.
  */
-@Tag("full")
+@Tag("release")
 class SupportReportTest {
   private static final String NUMBER = "918273645546372819";
   private static final String DOWN = "127.0.0.1:1";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Putting back what a cluster had written and never sent when its replica took over. */
-@Tag("full")
+@Tag("release")
 class TakeoverRollbackTest {
   @TempDir private Path directory;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Import and export that are ended from outside, as by Ctrl-C. */
 @Timeout(120)
-@Tag("full")
+@Tag("release")
 class InterruptedTransferTest {
   private static final int DOCUMENTS = 5000;
   private static final String TEXT = "x".repeat(300);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The monitoring tools, on a set whose secondary receives entries but hardly applies them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("full")
+@Tag("release")
 final class WatchingToolsTest {
 
   @TempDir private static Path directory;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wiped member between its initial sync and the moment at which it has caught up. */
-@Tag("full")
+@Tag("release")
 final class FreshMemberTest {
   private static final String TEXT = "x".repeat(4000);
 

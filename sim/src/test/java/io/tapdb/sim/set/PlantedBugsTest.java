@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * Goal: the simulator finds bugs. Method: one fault is planted in all members, and the invariant
  * that it breaks has to fail within a few seeds.
  */
-@Tag("full")
+@Tag("release")
 class PlantedBugsTest {
   private static final int SEEDS = Integer.getInteger("planted", 60);
   private static final int SECONDS = 120;

@@ -94,7 +94,7 @@ class SetSimulationTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void membersThatCompareTheirDataFindNoDifference() throws Exception {
     Coverage total = new Coverage();
     List<Long> seeds = LongStream.range(4, 4 + Long.getLong("seeds", 3)).boxed().toList();

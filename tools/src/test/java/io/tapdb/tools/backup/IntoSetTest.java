@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partial backups, definitions and restores between two running nodes, a and b. */
-@Tag("full")
+@Tag("release")
 class IntoSetTest {
   @TempDir static Path data;
   private static RunningServer a;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A set is backed up and followed, loses its orders by mistake, and is stopped for good. */
-@Tag("full")
+@Tag("release")
 class LostSetTest {
   @TempDir static Path shared;
   private static Path backup;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: every kind of restore brings search indexes back, and they find what was restored. */
-@Tag("full")
+@Tag("release")
 class RestoredSearchTest {
   private static final String ALL = "definition: {mappings: {dynamic: true}}";
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The directory of a node that was killed, whole and damaged. */
-@Tag("full")
+@Tag("release")
 class DamagedDirectoryTest {
   private static final int DOCUMENTS = 500;
   private static final int HEADER_BYTES = 4096;

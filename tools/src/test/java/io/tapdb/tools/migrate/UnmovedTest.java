@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goal: what is no part of a move of a whole cluster is named, and stays as it was. */
-@Tag("full")
+@Tag("release")
 class UnmovedTest {
   @AutoClose private RunningServer origin;
   @AutoClose private RunningServer target;

@@ -18,7 +18,7 @@ class PageCacheInterleavingTest {
   private static final int SOAK_SCHEDULES = 200;
 
   @Test
-  @Tag("full")
+  @Tag("release")
   void readsShowTheirSnapshots() throws Exception {
     Interleavings.check(
         SCHEDULES,
@@ -36,7 +36,7 @@ class PageCacheInterleavingTest {
 
   /** The fault shows only if threads switch between the validation and one off-heap read. */
   @Test
-  @Tag("full")
+  @Tag("release")
   void aSlotThatIsReadAgainAfterValidationIsFound(@TempDir Path classes) {
     Mutant doubleFetch =
         Mutant.of(
