@@ -54,8 +54,7 @@ class DistantBackupTest {
           CompletableFuture.supplyAsync(() -> Tool.run("backup", uri, "--dir", directory));
       Eventually.until("it moves", () -> line.bytesDown() > 6_000_000 || backup.isDone());
       line.reset();
-      // a call that is repeated on another connection can meet the reset again, and the tool says
-      // so
+      // the tool reports a reset that also breaks the connection on which it repeats a call
       assertThat(backup.join().err())
           .matches("(tapdb: \\S+: the connection has (ended|failed: .+); trying again\\R)?");
       assertThat(backup.join().code()).isZero();
